@@ -104,13 +104,50 @@ for (const attributes of ['src="figure.raft"', 'src="figure.raft" show="ring"', 
     await expect(figure.host.getByText(t("examples.click_to_crash"))).toBeVisible();
 
     await figure.shape(before.leader).click();
-    await expect(figure.host.locator(".headline, .news")).toContainText("won a majority");
+    await expect(figure.host.locator(".headline, .news")).toContainText(/became the leader|won a majority/);
     expect(await heightOf(figure)).toBe(height);
-    await figure.button(t("examples.start_over")).click();
+    const back = figure.button(t("examples.start_over")).or(figure.button(t("examples.back_to_step", 1)));
+    await back.click();
     await expect.poll(() => figure.snapshot()).toMatchObject({ nowUs: before.nowUs, playing: false });
-    await expect(figure.button(t("examples.start_over"))).toBeHidden();
+    await expect(back).toBeHidden();
   });
 }
+
+test("a click brings back the timers that a script hid, but not those that the attribute hides", async ({ page }) => {
+  const figure = await openLiveFigure(page, '<raft-playground src="figure.raft"></raft-playground>');
+  expect(await figure.timers()).toHaveLength(0);
+  await figure.shape(1).click();
+  await expect.poll(() => figure.timers()).not.toHaveLength(0);
+  await figure.set("layers", "-timers");
+  await expect.poll(() => figure.timers()).toHaveLength(0);
+});
+
+test("a click in a log table crashes the server, and one button returns to the same step", async ({ page }) => {
+  const figure = await openArticle(page, '<raft-playground src="figure.raft" step="2"></raft-playground>', LOGS_SCRIPT);
+  await figure.button(t("sequence.crash", "rabbit@host-2")).click();
+  await expect(figure.row(2)).toContainText(t("ring.crashed"));
+  expect((await figure.snapshot()).playing).toBe(true);
+  await figure.button(t("examples.back_to_step", 2)).click();
+  await expect.poll(() => figure.snapshot()).toMatchObject({ example: { step: 2 }, playing: false });
+});
+
+test("a subtitle replaces the caption while a step plays again, and Next ends the step", async ({ page }) => {
+  const figure = await openLiveFigure(
+    page,
+    '<raft-playground src="figure.raft" step="2" speed="1000"></raft-playground>',
+  );
+  await figure.button(t("examples.replay_step")).click();
+  await expect(figure.host.locator(".subtitle")).toContainText("infra");
+  await expect(figure.host.locator(".caption .now")).toBeHidden();
+  await figure.button(t("examples.next")).click();
+  await expect(figure.host.locator(".caption .now")).toContainText("raises the majority");
+
+  // With reduced motion, one press is enough.
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await figure.button(t("examples.back")).click();
+  await figure.button(t("examples.next")).click();
+  await expect.poll(() => figure.snapshot()).toMatchObject({ example: { step: 2 }, playing: false });
+});
 
 test("a method, reduced motion and the reader’s own Pause keep time still", async ({ page }) => {
   const figure = await openLiveFigure(page, '<raft-playground seed="7" at="1 s"></raft-playground>');
@@ -200,7 +237,7 @@ test("on a phone, a log table has a key, whole values, and notes beside roles", 
     LOGS_SCRIPT,
   );
   await expect(host.locator(".table-key")).toContainText(t("picture.key_committed"));
-  await expect(host.locator(".who").first().locator("span")).toHaveText([
+  await expect(host.locator(".who").first().locator("button, span")).toHaveText([
     "rabbit@host-1",
     t("ring.leader"),
     "knows no better",

@@ -211,7 +211,7 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
   await figure.button(t("cluster.heal")).click();
   await expect.poll(cutCount).toBe(0);
 
-  await figure.button(t("examples.start_over")).click();
+  await figure.button(t("examples.back_to_step", 1)).click();
   // The four links between the two pairs are cut in both directions.
   await expect.poll(cutCount).toBe(8);
   // The wall is the line that is drawn along the partition. Click on the line itself, near its start.

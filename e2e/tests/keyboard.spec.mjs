@@ -258,13 +258,13 @@ test("W writes, R reads, H heals, Ctrl+Z undoes, brackets change the speed, and 
   await expect(heal).toBeHidden();
   expect((await playground.snapshot()).cut).toEqual([]);
 
-  // The brackets. The text takes the slowdown in thousandths.
+  // The brackets. The text takes its factor in thousandths.
   const speed = playground.host.locator(".speed output");
   await page.keyboard.press("[");
-  await expect(speed).toContainText(t("controls.slower", 50_000));
+  await expect(speed).toContainText(t("controls.paced_by", 500));
 
   await press(page, "]", "]");
-  await expect(speed).toContainText(t("controls.slower", 10_000));
+  await expect(speed).toContainText(t("controls.paced_by", 2_500));
 
   // L, in either case.
   await page.keyboard.press("l");

@@ -209,6 +209,10 @@ test("the speed slider says how much slower or faster than real time it is", asy
   const speed = playground.host.getByRole("slider", { name: t("controls.speed") });
   const output = playground.host.locator(".speed output");
   // These texts take their factor in thousandths.
+  await expect(output).toContainText(t("controls.paced"));
+  await speed.press("End");
+  await expect(output).toContainText(t("controls.paced_by", 10_000));
+  await playground.fromMenu(t("controls.use_constant_speed"));
   await expect(output).toContainText(t("controls.slower", 25_000));
 
   await speed.focus();

@@ -258,6 +258,7 @@ export class Lifecycle {
     if (this.detachedState) {
       options.state = this.detachedState.code;
       options.speed = String(this.detachedState.snapshot.slowdown);
+      if (this.detachedState.snapshot.paced) options.paced = "true";
     }
 
     const reused = freeMounts.pop();

@@ -260,6 +260,7 @@ export interface Snapshot {
   lang: string;
   playing: boolean;
   slowdown: number;
+  paced: boolean;
   /** The link suffix that preserves the open task. */
   task: string | null;
   /** The server that would receive a write. */

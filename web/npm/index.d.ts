@@ -47,7 +47,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** From 0 to 18446744073709551615. The same seed always produces the same history. */
   get seed(): string | null;
   set seed(seed: string | number | bigint | null | undefined);
-  /** How many times slower than real time the simulation runs, from 0.1 to 1000. */
+  /** A constant speed, from 0.1 to 1000 times slower than real time. Without it, the speed is automatic. */
   get speed(): string | null;
   set speed(slowdown: string | number | null | undefined);
   /** The number of servers, from 1 to 9. */
@@ -273,6 +273,8 @@ export interface Snapshot {
   waiting: boolean;
   /** How many times slower than real time the simulation runs. */
   slowdown: number;
+  /** Whether the speed adapts to what is happening. `slowdown` then scales the whole film, and 25 is normal. */
+  paced: boolean;
   lang: string;
   seed: string;
   traceHash: string;

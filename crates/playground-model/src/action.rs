@@ -41,11 +41,22 @@ pub enum Action {
     },
     Slower,
     Faster,
-    /// Sets the speed, clamped to between 10 times faster and 1000 times slower than real time.
+    /// Sets a constant speed, clamped to between 10 times faster and 1000 times slower than real time.
     SetSlowdown {
         /// Real time per cluster time, in thousandths: 25 000 is 25 times slower than real time.
         milli: u64,
     },
+    /// Lets the speed depend on what there is to see.
+    SetPace {
+        /// Scales the whole film: 25,000 is its normal pace, and 50,000 is half as fast.
+        milli: u64,
+    },
+    /// Switches between the film's normal pace and the default constant speed.
+    ToggleConstantSpeed,
+    /// Plays the way to the current stop again.
+    ReplayStep,
+    /// Plays the rest of the way to the next stop at once, if the example is on its way there.
+    FinishStep,
     Crash {
         server: u64,
     },
@@ -226,8 +237,7 @@ pub enum Action {
     },
     /// Starts a new cluster with clients that write automatically.
     SetWritesPerSecond {
-        /// The total for all clients, up to `WRITES_PER_SECOND_MAX`; 0
-        /// disables automatic writes.
+        /// The total for all clients, up to `WRITES_PER_SECOND_MAX`; 0 disables automatic writes.
         writes: u64,
     },
 }
@@ -250,6 +260,14 @@ enum Scope {
 }
 
 impl Action {
+    pub fn set_speed(milli: u64, is_paced: bool) -> Action {
+        if is_paced {
+            Action::SetPace { milli }
+        } else {
+            Action::SetSlowdown { milli }
+        }
+    }
+
     /// Whether the action starts another simulation, which also replaces an open trace.
     pub fn replaces_cluster(&self) -> bool {
         matches!(self.scope(), Scope::Example | Scope::NewCluster)
@@ -277,6 +295,8 @@ impl Action {
             Action::Slower
             | Action::Faster
             | Action::SetSlowdown { .. }
+            | Action::SetPace { .. }
+            | Action::ToggleConstantSpeed
             | Action::NextStage
             | Action::Select(_)
             | Action::Back
@@ -304,6 +324,8 @@ impl Action {
             | Action::NextMessage { .. }
             | Action::Compare(_)
             | Action::NextStop
+            | Action::ReplayStep
+            | Action::FinishStep
             | Action::GoToStop(_)
             | Action::Reply(ExerciseInput::Choose(_) | ExerciseInput::Predict(_))
             | Action::Forward

@@ -271,6 +271,13 @@ impl OpenExample {
         self.example.sequence.looks.get(nth)
     }
 
+    /// Whether any time passes on the way to the current stop.
+    pub fn can_replay(&self) -> bool {
+        let previous = self.reached.checked_sub(2).and_then(|nth| self.example.stops.get(nth));
+        let from_us = previous.map_or(self.example.start_us, |stop| stop.us);
+        !self.is_tour() && self.stop().is_some_and(|stop| stop.us > from_us)
+    }
+
     /// The stop whose caption is shown.
     pub fn stop(&self) -> Option<&Stop> {
         self.example.stops.get(self.reached.checked_sub(1)?)

@@ -72,8 +72,6 @@ pub enum Hint {
     TryMore,
     /// The puzzle allows no more moves, and waiting will not solve it.
     DeadEnd,
-    /// The moves will solve the puzzle, and playback is skipping the wait.
-    Skipping,
 }
 
 /// What the page points out in a step of the tour.

@@ -201,6 +201,18 @@ impl Layers {
         Some(Layers(self.0 & !layer.0))
     }
 
+    /// Adds what a reader needs to follow the consequences of an action. Hidden clients stay hidden.
+    #[must_use]
+    pub fn with_motion(self) -> Layers {
+        let messages = Layers::MESSAGES.0 & !Layers::CLIENTS.0;
+        Layers(self.0 | messages | Layers::TIMERS.0 | Layers::ROLES.0 | Layers::VOTES.0)
+    }
+
+    #[must_use]
+    pub fn without_messages(self) -> Layers {
+        Layers(self.0 & !Layers::MESSAGES.bits_to_clear())
+    }
+
     /// Shows or hides the countdowns. The timers are shown either way.
     #[must_use]
     pub fn with_countdowns(self, is_on: bool) -> Layers {

@@ -92,9 +92,11 @@ pub struct Scene {
     /// The open trace. If there is one, the rest of the scene comes from it and nothing can be changed.
     pub trace: Option<TraceHandle>,
     pub playing: bool,
-    /// Real time per cluster time, in thousandths.
+    /// The event that playback is showing, in one line.
+    pub subtitle: Option<Text>,
+    /// Real time per cluster time, in thousandths. If playback is paced, this scales the whole film.
     pub slowdown_milli: u64,
-    /// Whether playback slows down automatically for elections and writes.
+    /// Whether the speed depends on what there is to see, rather than being constant.
     pub is_paced: bool,
     /// Whether [`Action::CloseExample`](super::Action::CloseExample) returns to the reader's own cluster.
     pub is_away: bool,
@@ -120,6 +122,20 @@ impl Scene {
     pub fn latest_news_in(&self, layers: Layers) -> Option<&Story> {
         let mut lines = self.story.iter().filter(|line| layers.shows_actor(line.who));
         lines.clone().find(|line| line.kind.is_news()).or(lines.next())
+    }
+
+    /// Whether the log table is updated together with the ring. Otherwise, entries pass too quickly for anybody to
+    /// compare the two, and the table can wait for its turn.
+    pub fn has_live_logs(&self) -> bool {
+        const WRITES_PER_SECOND_MAX: u64 = 10;
+        self.playing && self.is_paced && self.cluster.writes_per_second <= WRITES_PER_SECOND_MAX
+    }
+
+    /// Whether an example is between two captions, so that the subtitle takes their place.
+    pub fn is_between_captions(&self) -> bool {
+        let is_between =
+            |open: &OpenExample| open.is_running || (open.is_followed() && !open.is_at_stop && self.subtitle.is_some());
+        self.example.as_ref().is_some_and(is_between)
     }
 
     /// The open example's stop, as long as its caption still matches what is shown.

@@ -63,6 +63,9 @@ crate::texts! {
     real_time = "real time", "原速";
     paced = "slows down when something happens", "有事发生时自动放慢";
     paced_in_short = "automatic", "自动";
+    paced_by(times_milli) = "automatic, {times_milli:n}×", "自动，{times_milli:n} 倍速";
+    use_constant_speed = "Play at a constant speed", "匀速播放";
+    use_automatic_speed = "Adjust the speed automatically", "自动调节速度";
     // Shorter forms.
     slower_in_short(times_milli) = "{times_milli:n}× slower", "1/{times_milli:n} 倍速";
     faster_in_short(times_milli) = "{times_milli:n}× faster", "{times_milli:n} 倍速";

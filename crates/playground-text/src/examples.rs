@@ -57,7 +57,7 @@ crate::texts! {
     /// The title of a script that reproduces the user's cluster.
     my_scenario = "My scenario", "我的场景";
     close = "Close the example", "关闭示例";
-    has_left = "You changed the cluster. The example is paused where you left it.", "你改动了集群，示例停在刚才那一步。";
+    has_left = "The cluster no longer follows the example.", "集群已不再按示例运行。";
     back_to_example = "Back to the example", "回到示例";
     what_breaks = "Show me what breaks", "看看会出什么错";
     same_with_rule = "Replay with the rule on", "开启规则，再看一遍";
@@ -98,6 +98,8 @@ crate::texts! {
     click_to_restart = "Click a server to crash or restart it", "点击节点，让它宕机或重启";
     tap_to_restart = "Tap to crash or restart", "轻点节点，让它宕机或重启";
     start_over = "Start over", "重新开始";
+    back_to_step(step) = "Back to step {step}", "回到第 {step} 步";
+    replay_step = "Replay this step", "重播这一步";
     replay = "Replay", "重播";
     step_in_short(step, steps) = "{step} of {steps}", "{step} / {steps}";
 

@@ -22,7 +22,6 @@ crate::texts! {
     start_again = "Start again", "重新开始";
     dead_end = "You are out of moves, and waiting won’t get you to the goal.", "步数已经用完，再等下去也达不到目标。";
     undo_move = "Undo", "撤销";
-    skipping = "Fast-forwarding through the wait…", "正在快进，跳过等待……";
     a_solution = "A solution", "一种解法";
     solve_yourself = "Solve it yourself", "自己来解";
     solved_in(moves) = "Solved in {moves} {moves|move|moves}", "解开了，用了 {moves} 步";

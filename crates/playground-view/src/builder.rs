@@ -80,7 +80,8 @@ impl SceneBuilder {
         let reusable = if self.history_changed { None } else { Some(&**last) };
         let (messages, requests) = in_flight(timeline, view.dragged, reusable);
         let mut servers = servers(world, &last.servers);
-        if view.ring_only {
+        let keeps_logs = view.ring_only && !last.has_live_logs();
+        if keeps_logs {
             keep_entry_counts(&mut servers, &last.servers);
         }
 
@@ -110,6 +111,12 @@ impl SceneBuilder {
             leaders: shared(&last.leaders, leaders.iter().map(|leader| leader.server).collect()),
             situation: Rc::clone(&view.situation),
             playing: view.playing,
+            subtitle: view.subtitle.clone(),
+            logs: if keeps_logs {
+                Rc::clone(&last.logs)
+            } else {
+                shared(&last.logs, self.logs.rows(world, &last.logs))
+            },
             ..(**last).clone()
         }
     }
@@ -129,7 +136,6 @@ impl SceneBuilder {
             settings: shared(&last.settings, links::settings(world)),
             cluster: cluster(world, &last.cluster),
             clients: shared(&last.clients, ring.activity.clients.clone()),
-            logs: shared(&last.logs, self.logs.rows(world, &last.logs)),
             story: shared(&last.story, story.cloned().collect()),
             story_before: narrator.count_before_latest(world.events()),
             properties: shared(

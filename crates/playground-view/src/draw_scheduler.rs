@@ -104,7 +104,9 @@ fn partial_scene(drawn: &Rc<Scene>, latest: &Rc<Scene>) -> Option<Scene> {
 
 /// The latest ring and messages, with all other parts as they were last drawn.
 fn with_latest_ring(latest: &Scene, drawn: &Scene) -> Scene {
-    let parts = ScenePart::ALL.into_iter();
+    let parts = ScenePart::ALL
+        .into_iter()
+        .filter(|&part| part != ScenePart::Logs || !latest.has_live_logs());
     parts.fold(latest.clone(), |scene, part| with_part(&scene, drawn, part))
 }
 

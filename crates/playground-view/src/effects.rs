@@ -10,7 +10,7 @@ use raft_sim::{Event, EventKind, Timeline, kv};
 
 use super::tails::entry_view;
 
-/// Three quarters of a second at the default speed, and shorter than the time between two heartbeats.
+/// About a second on screen, and shorter than the time between two heartbeats.
 const EFFECT_US: u64 = 30_000;
 /// An overwritten entry leaves no other trace in the picture, so it stays longer.
 const OVERWRITTEN_US: u64 = 2 * EFFECT_US;

@@ -9,7 +9,7 @@ use raft_sim::{InFlight, Operation, Packet, Reply, RetryReason, Timeline};
 
 use super::cargo::cargo;
 use super::clients::{answer_to, operation};
-use crate::explain::flight::{Envelope, between_servers, message, message_in_flight};
+use crate::explain::flight::{Envelope, between_servers, kind, message, message_in_flight};
 
 /// Returns the messages between servers and those between clients and servers, each by ascending id.
 ///
@@ -84,12 +84,26 @@ pub fn latest_kinds(timeline: &Timeline) -> Vec<MessageKind> {
             for packet in world.in_flight() {
                 let is_new = seen.insert(packet.id.0);
                 if is_new {
-                    kinds.push(packet_view(timeline, packet).kind);
+                    kinds.push(kind_of(packet));
                 }
             }
         }
     });
     kinds
+}
+
+pub fn kind_of(in_flight: &InFlight) -> MessageKind {
+    match &in_flight.packet {
+        Packet::Raft(message) => kind(message),
+        Packet::Request(_) => MessageKind::Request,
+        Packet::Reply(reply) if reply.result.is_ok() => MessageKind::Answer,
+        Packet::Reply(_) => MessageKind::RequestRejected,
+    }
+}
+
+/// Whether a packet is an acknowledgment that tells the leader nothing new.
+pub fn confirms_nothing(timeline: &Timeline, in_flight: &InFlight) -> bool {
+    kind_of(in_flight) == MessageKind::Accepted && cargo(timeline, in_flight) == Cargo::NoNews
 }
 
 /// Builds a packet's view from scratch. Messages to and from clients have no term, so their envelopes get term 0.
@@ -108,11 +122,7 @@ fn packet_view(timeline: &Timeline, in_flight: &InFlight) -> MessageView {
                 to: reply.client.0,
                 term: 0,
             };
-            let kind = match reply.result {
-                Ok(_) => MessageKind::Answer,
-                Err(_) => MessageKind::RequestRejected,
-            };
-            message_in_flight(in_flight, envelope, kind, reply_text(timeline, reply))
+            message_in_flight(in_flight, envelope, kind_of(in_flight), reply_text(timeline, reply))
         }
     }
 }

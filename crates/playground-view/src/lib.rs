@@ -54,7 +54,7 @@ mod votes;
 pub mod zones;
 
 pub use crate::explain::flight::role;
-pub use crate::explain::situation::{Headline, headline};
+pub use crate::explain::situation::{Headline, headline, narration};
 pub use builder::SceneBuilder;
 pub use changes::{SceneChange, changes};
 pub use cluster::refusal as switch_refusal;
@@ -62,7 +62,7 @@ pub use details::followed;
 pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use editing::{Remark, ScriptLines};
 pub use file::OpenedFile;
-pub use in_flight::{in_flight, latest_kinds};
+pub use in_flight::{confirms_nothing, in_flight, kind_of, latest_kinds};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use lights::lights;

@@ -42,6 +42,7 @@ pub struct SessionView {
     pub slowdown_milli: u64,
     /// Whether playback slows down automatically for elections and writes.
     pub is_paced: bool,
+    pub subtitle: Option<Text>,
     /// Whether closing the example returns to the user's own cluster.
     pub is_away: bool,
     /// The time at the right end of the time slider.

@@ -4,6 +4,7 @@
 //! This crate re-exports the three below it: the plain data ([`model`]), what turns a history into scenes and words
 //! ([`view`]), and the drawings ([`picture`]). Each of its own modules imports only from those above it in this list:
 //!
+//! - [`director`]: how fast a history plays, and the words that go with it;
 //! - [`session`]: playing, seeking, commands and sharing;
 //! - [`lesson`]: lists of moments, their links, and the keys that step through them;
 //! - [`trace`]: a session for a trace of another program;
@@ -16,6 +17,7 @@
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]
 
 pub mod clip;
+pub mod director;
 pub mod lesson;
 pub mod session;
 pub mod trace;

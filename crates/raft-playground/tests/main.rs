@@ -6,6 +6,7 @@ mod claims;
 mod clips;
 mod controls;
 mod figure;
+mod film;
 mod formats;
 #[path = "../../raft-core/tests/limit/mod.rs"]
 mod limit;

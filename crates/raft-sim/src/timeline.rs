@@ -91,6 +91,25 @@ impl Timeline {
         timeline
     }
 
+    /// A copy to play ahead on. It is cheaper than a clone, because it has no other branches and few checkpoints.
+    #[must_use]
+    pub fn fork(&self) -> Timeline {
+        let steps = self.world().steps();
+        let is_recent = |world: &World| world.steps() <= steps && steps < world.steps() + 2 * STEPS_PER_CHECKPOINT;
+        let kept = self
+            .checkpoints
+            .iter()
+            .filter(|checkpoint| checkpoint.world.steps() == 0 || is_recent(&checkpoint.world));
+        Timeline {
+            recording: self.recording.clone(),
+            player: self.player.clone(),
+            checkpoints: kept.cloned().collect(),
+            journal: self.journal.clone(),
+            branches: Vec::new(),
+            ..*self
+        }
+    }
+
     /// The world at the cursor.
     #[must_use]
     pub fn world(&self) -> &World {

@@ -82,7 +82,7 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.writeButton().click();
   await expect(rewindStep).toHaveClass("done");
   await expect(writeStep, "a tick stays").toHaveClass("done");
-  await visitor.button(t("controls.play")).click();
+  await expect(visitor.button(t("controls.pause"))).toBeVisible();
   await expect(guide.locator(".done")).toHaveCount(4);
   await stop("all first steps done");
 }
@@ -123,7 +123,6 @@ async function takeTour(visitor, stop) {
   await play();
   await reach(3, "Press Write");
   await visitor.writeButton().click();
-  await play();
   await reach(4, "click the leader");
 
   // The page remembers where the visitor left the tour.
@@ -133,26 +132,21 @@ async function takeTour(visitor, stop) {
   await reach(4, "click the leader");
   const crashed = await visitor.leader();
   await visitor.shape(crashed).click();
-  await play();
   await reach(5, "Your write survived.");
   await visitor.shape(crashed).click();
-  await play();
   await reach(6, "Now choose Partition");
 
   await visitor.button(t("cluster.partition")).click();
   await stop("the partitions");
   await visitor.item(t("cluster.leader_in_minority", ANY)).click();
   await visitor.writeButton().click();
-  await play();
   await reach(7, "Two leaders, in different terms!");
   await visitor.writeButton().click();
   await visitor.button(t("cluster.heal")).click();
-  await play();
   await reach(8, "crash the servers one by one");
 
   const { servers } = await visitor.snapshot();
   for (const { id } of servers.filter(({ role }) => role === "follower").slice(0, 3)) await visitor.shape(id).click();
   await visitor.writeButton().click();
-  await play();
   await reach("after 8", "Raft would rather wait than lose data");
 }

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use super::App;
 use super::drawing::Pace;
 use super::element_script::ElementScript;
+use super::reader::prefers_reduced_motion;
 use crate::menus::share::ShareStatus;
 use crate::ui::Tab;
 
@@ -34,7 +35,10 @@ impl App {
         self.prepare_to_leave(script, &action);
 
         // Applying the action consumes it, so classify it first.
-        let can_start_playback = matches!(action, Action::WriteNext | Action::ReadNext | Action::Toggle { .. });
+        let starts_step = matches!(
+            action,
+            Action::NextStop | Action::Forward | Action::Reply(_) | Action::OpenExample { .. }
+        );
         let closes_outage = matches!(action, Action::CloseExample) && self.drawing.scene.example.is_none();
         let outdates_link = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
         // A click selects a server before crashing it, so selecting must not clear `awaits_play`.
@@ -42,7 +46,11 @@ impl App {
         let resumes_playback = self.note_action(&action);
 
         self.act(action);
-        if resumes_playback || (self.awaits_play && can_start_playback) {
+        if starts_step && prefers_reduced_motion() {
+            self.act(Action::FinishStep);
+        }
+        // The action may have raised a question, which pauses until it is answered.
+        if resumes_playback && !self.player().scene().awaits_guess() {
             self.session.get_mut().update(Action::Play);
         }
         if !only_selects {

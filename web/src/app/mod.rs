@@ -78,7 +78,7 @@ use crate::page::{Page, frame};
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ring::message_drag::MessageDrag;
 use crate::ring::partition_line::Partitioning;
-use crate::ui::{Ui, dom, translation};
+use crate::ui::{Ui, translation};
 
 pub(crate) use attributes::AttributeChange;
 pub(crate) use messages::Msg;
@@ -155,7 +155,7 @@ impl Component for App {
         let AppProps { options, size, .. } = ctx.props();
         let link = ctx.link();
         ctx.props().handle.mark_running(link);
-        let reduced_motion = dom::matches_media("(prefers-reduced-motion: reduce)");
+        let reduced_motion = reader::prefers_reduced_motion();
         let Startup {
             mut session,
             job,

@@ -1,9 +1,9 @@
 //! Tracks whether the reader has changed or paused the cluster, to decide whether an action starts playback.
 //!
-//! In a figure embedded in an article, crashing a server would show no consequences while time is stopped. Such an
-//! intervention therefore starts playback, unless the reader has paused on purpose.
+//! Crashing a server would show no consequences while time is stopped. Such an intervention therefore starts playback,
+//! unless the reader has paused on purpose.
 
-use raft_playground::model::example::ExampleKind;
+use raft_playground::model::example::OpenExample;
 use raft_playground::model::{PartSet, Scene};
 use raft_playground::session::Action;
 
@@ -25,8 +25,12 @@ impl Reader {
             has_acted: self.has_acted || action.is_intervention(),
             has_paused: match action {
                 Action::TogglePlay => scene.playing,
-                Action::StepForward | Action::StepBack | Action::NextMessage { .. } => true,
-                Action::NextStop => false,
+                Action::StepForward
+                | Action::StepBack
+                | Action::NextMessage { .. }
+                | Action::NextStage
+                | Action::WriteAndFollow => true,
+                Action::NextStop | Action::ReplayStep | Action::TakeFirstStep(_) => false,
                 _ => self.has_paused && !scene.playing,
             },
         }
@@ -42,9 +46,21 @@ impl App {
             return false;
         }
 
-        let open = scene.example.as_ref();
-        let has_task = open.is_some_and(|open| open.kind != ExampleKind::Plain);
-        let is_figure = self.appearance.show != PartSet::ALL && scene.trace.is_none() && !has_task;
-        is_figure && !dom::matches_media("(prefers-reduced-motion: reduce)")
+        let is_puzzle = scene.example.as_ref().is_some_and(OpenExample::is_attempt);
+        scene.trace.is_none() && !is_puzzle && !prefers_reduced_motion()
     }
+
+    /// On the whole page, a script that pauses stands in for the reader. In a figure, it stands in for the author.
+    pub(crate) fn note_pause_by_script(&self) {
+        if self.appearance.show == PartSet::ALL {
+            self.reader.update(|reader| Reader {
+                has_paused: true,
+                ..reader
+            });
+        }
+    }
+}
+
+pub(super) fn prefers_reduced_motion() -> bool {
+    dom::matches_media("(prefers-reduced-motion: reduce)")
 }

@@ -27,6 +27,8 @@ struct Snapshot {
     waiting: bool,
     /// Real time divided by cluster time.
     slowdown: f64,
+    /// Whether the director sets the speed, which `slowdown` then only scales.
+    paced: bool,
     lang: &'static str,
     seed: String,
     trace_hash: String,
@@ -161,6 +163,7 @@ impl Snapshot {
                 steps: open.steps(),
             }),
             slowdown: scene.slowdown_milli as f64 / 1_000.0,
+            paced: scene.is_paced,
             lang: locale.lang.tag(),
             seed: session.seed().to_string(),
             trace_hash: format!("{:016x}", session.trace_hash()),

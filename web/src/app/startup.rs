@@ -61,7 +61,7 @@ fn first_session(options: &Options, reduced_motion: bool) -> Session {
         Session::opening()
     };
     if let Some(milli) = options.slowdown_milli {
-        session.update(Action::SetSlowdown { milli });
+        session.update(Action::set_speed(milli, options.is_paced));
     }
     session
 }

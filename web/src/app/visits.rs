@@ -104,10 +104,8 @@ impl App {
         let text = text.or_else(|| VISIT.read().map(Rc::from))?;
         let visit = self.begin_restoring(text)?;
         let session = self.session.get_mut();
-        if session.chosen_slowdown_milli() != visit.slowdown_milli {
-            let milli = visit.slowdown_milli;
-            session.update(Action::SetSlowdown { milli });
-        }
+        let milli = visit.slowdown_milli;
+        session.update(Action::set_speed(milli, visit.is_paced));
         if visit.asks_questions {
             session.update(Action::Reply(ExerciseInput::ToggleQuestions));
         }
@@ -162,7 +160,7 @@ impl App {
                 // The recording's seed and options replace those in the URL.
                 self.address.is_overridden.set(true);
                 let session = self.session.get_mut();
-                session.restore_first_steps(visit.first_steps, visit.is_paced);
+                session.restore_first_steps(visit.first_steps);
                 if visit.shows_failures {
                     session.update(Action::Select(Selection::Failures));
                 }

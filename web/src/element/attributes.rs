@@ -105,8 +105,11 @@ fn parse_setting(name: &str, value: &str) -> Result<Option<Action>, Text> {
         "seed" => Action::Reset {
             seed: parse_or(value, options::parse_seed, random_seed())?,
         },
+        "speed" if value.is_empty() => Action::SetPace {
+            milli: SLOWDOWN_MILLI_DEFAULT,
+        },
         "speed" => Action::SetSlowdown {
-            milli: parse_or(value, options::parse_speed, SLOWDOWN_MILLI_DEFAULT)?,
+            milli: options::parse_speed(value)?,
         },
         "nodes" => Action::SetServers {
             servers: parse_or(value, options::parse_nodes, Config::default().servers)?,

@@ -5,7 +5,7 @@ use raft_playground::session::{Action, Command, NodeId, Rule};
 use wasm_bindgen::prelude::*;
 
 use super::Playground;
-use crate::app::{AttributeChange, Msg};
+use crate::app::{App, AttributeChange, Msg};
 
 #[wasm_bindgen]
 impl Playground {
@@ -17,11 +17,13 @@ impl Playground {
 
     /// Pauses playback.
     pub fn pause(&self) {
+        self.with_app(App::note_pause_by_script);
         self.act(Action::Pause);
     }
 
     /// Pauses at the next event.
     pub fn step(&self) {
+        self.with_app(App::note_pause_by_script);
         self.act(Action::StepForward);
     }
 

@@ -16,11 +16,11 @@ use crate::ui::{Part, Ui};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) open: Option<OpenExample>,
-    /// The reader's guess at the last question.
-    pub(crate) guess: Option<usize>,
     /// Whether a sequence diagram refers to the captions by number.
     pub(crate) is_numbered: bool,
     pub(crate) headline: Part,
+    /// What is happening on the way to the next caption.
+    pub(crate) subtitle: Option<String>,
     pub(crate) ui: Ui,
 }
 
@@ -54,17 +54,17 @@ pub(crate) fn view(props: &Props) -> Html {
         None => (&[][..], &captions[..]),
     };
 
-    // A caption is grayed out as `past` while playback moves on to the next stop.
-    let is_past = followed.is_some_and(|open| open.is_running);
+    let subtitle = followed.and(props.subtitle.clone());
     let current_class = classes!(
         "now",
-        is_past.then_some("past"),
+        subtitle.is_some().then_some("past"),
         current_index.is_none().then_some("before")
     );
     html! {
         <div class={classes!("caption", is_numbered.then_some("numbered"))}>
             { for earlier.iter().map(|caption| html! { <div class="other told">{ caption.clone() }</div> }) }
             <div class={current_class} aria-live="polite">{ current }</div>
+            <div class="subtitle"><p>{ subtitle }</p></div>
             { headline }
             // The other captions are invisible, and make the height the same at every step.
             { for later.iter().map(|caption| html! { <div class="other">{ caption.clone() }</div> }) }
@@ -74,21 +74,19 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// Renders the caption of each [`Stop`]. An example without captions shows its description instead, at a stop that
 /// only marks its end. The result is empty if it has neither.
-fn render_captions(open: &OpenExample, Props { guess, ui, .. }: &Props) -> Vec<Html> {
+fn render_captions(open: &OpenExample, Props { ui, .. }: &Props) -> Vec<Html> {
     let example = &open.example;
     if !example.has_captions() && example.text.is_empty() {
         return Vec::new();
     }
 
-    // A caption can ask a multiple-choice question. The reader's guess is marked only while the answer plays out.
-    let pending_guess = if open.is_running { *guess } else { None };
     let caption = |stop: &Stop| {
         let text = if stop.is_end { &example.text } else { &stop.text };
         html! {
             <>
                 { for text.lines().map(|line| html! { <p>{ prose(line, ui.locale) }</p> }) }
                 if let Some((choices, _)) = stop.choices() {
-                    { prediction::choices(choices, pending_guess, ExerciseInput::Choose, ui) }
+                    { prediction::choices(choices, None, ExerciseInput::Choose, ui) }
                 }
             </>
         }

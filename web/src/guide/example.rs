@@ -42,6 +42,8 @@ pub(crate) struct Props {
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether a lesson continues after this example.
     pub(crate) lesson_has_next: bool,
+    /// What is happening, while no caption applies.
+    pub(crate) subtitle: Option<String>,
     pub(crate) can_edit: bool,
     /// In an article, nothing closes the example or leads on to another one.
     pub(crate) is_in_article: bool,
@@ -77,12 +79,15 @@ pub(crate) fn view(props: &Props) -> Html {
                     }
                 </h2>
                 if open.has_left {
-                    <p>{ words::has_left().text(ui.locale) }</p>
+                    <p class="think">{ words::has_left().text(ui.locale) }</p>
                 } else {
                     if let Some(question) = searched_question {
                         { question_and_answer(question, ui.locale) }
                     }
-                    <div aria-live="polite">{ caption(props) }</div>
+                    <div aria-live="polite">if props.subtitle.is_none() { { caption(props) } }</div>
+                }
+                if let Some(subtitle) = &props.subtitle {
+                    <p class="subtitle">{ subtitle.clone() }</p>
                 }
             </div>
             // Outside the scrolling area, so that it is always visible.
@@ -124,6 +129,19 @@ pub(super) fn button(class: Option<&'static str>, label: &Text, intent: impl Int
     html! { <button {class} onclick={ui.click(intent)}>{ label.text(ui.locale) }</button> }
 }
 
+pub(super) fn replay_button(open: &OpenExample, ui: &Ui) -> Html {
+    let name = words::replay_step().text(ui.locale);
+    html! {
+        if open.can_replay() {
+            <button class="icon plain" title={name.clone()} aria-label={name} onclick={ui.click(Action::ReplayStep)}>
+                <svg viewBox="0 0 16 16" aria-hidden="true">
+                    <path class="rays" d="M3 6.2A5.3 5.3 0 1 1 3.2 10.3M2.5 2.5V6.5H6.5" />
+                </svg>
+            </button>
+        }
+    }
+}
+
 /// Whether the table of outcomes is shown. An example about one of Raft's rules ends with this table, which compares
 /// the same history with the rule off and on.
 fn shows_outcomes(open: &OpenExample) -> bool {
@@ -150,9 +168,7 @@ fn caption(props: &Props) -> Html {
     let is_about_entries = open.is_tour() || !entries.is_empty();
     let excerpt_logs = if is_about_entries { logs.as_ref() } else { None };
 
-    // The reader's guess stays marked while playback moves on to the stop that reveals the answer.
-    let pending_guess = if open.is_running { props.guess } else { None };
-    let asks_without_choices = stop.is_question && stop.choices().is_none() && !open.is_running;
+    let asks_without_choices = stop.is_question && stop.choices().is_none();
     let questions = open.example.questions.iter().enumerate();
     let other_questions = questions.filter(|(index, _)| open.answer != Some(*index));
 
@@ -163,7 +179,7 @@ fn caption(props: &Props) -> Html {
                 <p class={stop.is_question.then_some("question")}>{ prose(line, ui.locale) }</p>
             }) }
             if let Some((choices, _)) = stop.choices() {
-                { prediction::choices(choices, pending_guess, ExerciseInput::Choose, ui) }
+                { prediction::choices(choices, None, ExerciseInput::Choose, ui) }
             }
             { goals::list(stop.goals(), &props.percents, ui.locale) }
             if open.subject == Some(Subject::NoOp) {

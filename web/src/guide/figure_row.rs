@@ -25,6 +25,8 @@ pub(crate) struct Props {
     pub(crate) prompt: Prompt,
     pub(crate) controls: Controls,
     pub(crate) can_start_over: bool,
+    /// The stop at which the reader has left the example.
+    pub(crate) left_stop: Option<usize>,
     /// Whether links are cut, and no other button heals them.
     pub(crate) needs_heal: bool,
     pub(crate) ui: Ui,
@@ -85,6 +87,14 @@ pub(crate) fn view(props: &Props) -> Html {
                     <button part="invitation" onclick={ui.click(Intent::StartOver)}>
                         { words::start_over().text(ui.locale) }
                     </button>
+                }
+                if let Some(stop) = props.left_stop {
+                    <button part="invitation" onclick={ui.click(Action::GoToStop(stop))}>
+                        { words::back_to_step(stop as u64 + 1).text(ui.locale) }
+                    </button>
+                }
+                if let Controls::Steps { open, playing: false, .. } = &props.controls {
+                    { example::replay_button(open, ui) }
                 }
                 if matches!(props.controls, Controls::Steps { playing: true, .. }) {
                     { icon_button("icon plain pause", &controls::pause(), PAUSE_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }

@@ -75,13 +75,9 @@ pub(crate) fn hint_classes(hint: Hint) -> Option<&'static str> {
         Hint::WriteToBoth => Some("to-write to-write-to-old-leader"),
         Hint::CutLeaderOff => Some("to-partition"),
         Hint::Heal => Some("to-heal"),
-        Hint::Watch
-        | Hint::CrashLeader(_)
-        | Hint::CrashAnother
-        | Hint::Restart(_)
-        | Hint::TryMore
-        | Hint::DeadEnd
-        | Hint::Skipping => None,
+        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) | Hint::TryMore | Hint::DeadEnd => {
+            None
+        }
     }
 }
 
@@ -100,6 +96,5 @@ pub(crate) fn instruction(hint: Hint) -> Text {
         Hint::Heal => words::to_heal(),
         Hint::TryMore => words::to_try_more(),
         Hint::DeadEnd => practice::dead_end(),
-        Hint::Skipping => practice::skipping(),
     }
 }

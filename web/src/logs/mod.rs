@@ -55,6 +55,8 @@ pub(crate) struct Props {
     pub(crate) is_terms_only: bool,
     /// Whether an entry is a button that opens its details. The first screen has as few controls as possible.
     pub(crate) has_buttons: bool,
+    /// Whether a click on a server crashes or restarts it, rather than opening its details.
+    pub(crate) crashes_servers: bool,
     pub(crate) ui: Ui,
 }
 

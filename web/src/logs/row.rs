@@ -8,7 +8,7 @@
 //! Three kinds of emphasis have their own CSS classes: `asked` for the entry that the user has selected, `lit` for the
 //! column that the user points at, and `spot` or `spot-column` for what an author highlights.
 
-use playground_text::{Text, logs};
+use playground_text::{Text, logs, sequence};
 use raft_playground::model::table::{Omissions, Pointer, TableStyle};
 use raft_playground::model::{Highlight, LogEntry, LogRow, Role, Selection, ServerView, Target, prose};
 use raft_playground::palette::term_class;
@@ -30,6 +30,7 @@ struct RowProps {
     hidden_columns: Vec<u64>,
     /// Whether each entry is a button that opens its details.
     has_buttons: bool,
+    crashes_server: bool,
     role: Role,
     name: Text,
     /// The server's role in words, unless it is hidden.
@@ -63,6 +64,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         omissions: props.omissions,
         hidden_columns: hidden_columns.to_vec(),
         has_buttons: props.has_buttons,
+        crashes_server: props.crashes_servers,
         role: server.role,
         name: server.name.clone(),
         title: props.layers.shows_title(server.role).then(|| server.title()),
@@ -154,15 +156,31 @@ fn heading(props: &RowProps, on_select: Callback<MouseEvent>) -> Html {
         props.highlight.has(Target::Server(row.server)).then_some("spot")
     );
 
+    let server = row.server;
+    let on_click = if props.crashes_server {
+        ui.click(Action::Toggle { server })
+    } else {
+        on_select
+    };
+    let toggle = if row.crashed {
+        sequence::restart(&name)
+    } else {
+        sequence::crash(&name)
+    };
+
     html! {
         <th
             class={classes!("who", term_class(props.term))}
             scope="row"
             aria-label={accessible_name}
             aria-description={description}
-            onclick={on_select}
+            onclick={on_click}
         >
-            <span class={name_class}>{ name }</span>
+            if props.crashes_server {
+                <button class={name_class} aria-label={toggle.text(ui.locale)}>{ name }</button>
+            } else {
+                <span class={name_class}>{ name }</span>
+            }
             <span class="role">{ title }</span>
             if let Some(note) = &props.note { <span class="remark">{ note }</span> }
             // A log that has scrolled out of sight would look empty, so say where it ends.

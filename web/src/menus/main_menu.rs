@@ -2,7 +2,7 @@
 
 use playground_text::{Text, cluster, controls, examples, figure, lesson, practice, rules, share};
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
-use raft_playground::session::TOUR_STEPS;
+use raft_playground::session::{Action, TOUR_STEPS};
 use yew::prelude::*;
 
 use crate::menus::actions::close_menu;
@@ -18,12 +18,17 @@ const FOR_PROJECTORS: &str = "for-projectors";
 
 const FIRST_STEP: usize = 1;
 
-pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui) -> Html {
+pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced: bool, ui: &Ui) -> Html {
     let locale = ui.locale;
     let theme = if is_dark {
         controls::light_theme()
     } else {
         controls::dark_theme()
+    };
+    let speed = if is_paced {
+        controls::use_constant_speed()
+    } else {
+        controls::use_automatic_speed()
     };
     html! {
         <>
@@ -40,6 +45,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, ui: &Ui)
                 { item(NARROW_ONLY, &figure::open(), None, Some(ui.click(Intent::Tab(Tab::Rules))), ui) }
                 { control_item(NARROW_ONLY, &controls::other_language(), &LANGUAGE, ui) }
                 { control_item(EVERYWHERE, &theme, &THEME, ui) }
+                { item(EVERYWHERE, &speed, None, Some(ui.click(Action::ToggleConstantSpeed)), ui) }
                 { control_item(EVERYWHERE, &controls::help(), &HELP, ui) }
             </ul>
             <h2>{ lesson::for_teachers().text(locale) }</h2>

@@ -70,6 +70,7 @@ fn invitation(page: &Page) -> Option<Part> {
         prompt: Prompt::invitation(scene),
         controls: Controls::None,
         can_start_over: page.has_acted,
+        left_stop: None,
         needs_heal: page.needs_heal_button(),
         ui: page.ui.clone(),
     };

@@ -13,7 +13,7 @@ use raft_playground::model::example::OpenExample;
 use raft_playground::model::sequence_options::StopPicture;
 use raft_playground::model::{Layers, PartSet};
 use raft_playground::picture::sequence::is_numbered_live;
-use raft_playground::view::headline;
+use raft_playground::view::narration;
 use yew::prelude::*;
 
 use super::{Page, parts};
@@ -107,9 +107,9 @@ fn guess(page: &Page) -> Option<usize> {
 fn caption(page: &Page) -> Part {
     let props = caption::Props {
         open: page.scene.example.clone(),
-        guess: guess(page),
         is_numbered: page.scene.sequence.is_some() && is_numbered_live(page.appearance.layers),
         headline: parts::headline(page),
+        subtitle: parts::subtitle(page),
         ui: page.ui.clone(),
     };
     Part::new(caption::view, props)
@@ -129,11 +129,13 @@ fn control_row(page: &Page) -> Option<Part> {
     let props = figure_row::Props {
         prompt,
         controls,
-        can_start_over: if has_steps(page) {
-            has_left_steps(page)
-        } else {
-            page.has_acted
-        },
+        can_start_over: page.has_acted && !has_steps(page),
+        left_stop: page
+            .scene
+            .example
+            .as_ref()
+            .filter(|_| has_left_steps(page))
+            .map(|open| open.reached.saturating_sub(1)),
         needs_heal,
         ui: page.ui.clone(),
     };
@@ -168,13 +170,11 @@ fn has_left_steps(page: &Page) -> bool {
 fn prompt(page: &Page) -> Prompt {
     let Page { scene, appearance, .. } = page;
     let show = appearance.show;
-    // Servers can be clicked in the ring and in the sequence diagram, unless the table has replaced the diagram.
-    let has_servers =
-        show.has(PartSet::RING) || (show.has(PartSet::SEQUENCE) && appearance.stop_picture != StopPicture::Logs);
+    let has_servers = show.has(PartSet::RING) || show.has(PartSet::SEQUENCE) || show.has(PartSet::LOGS);
     if appearance.is_readonly || !has_servers {
         Prompt::Nothing
     } else if page.has_acted && !show.has_captions() {
-        Prompt::News(headline(scene, appearance.layers).main)
+        Prompt::News(narration(scene, appearance.layers).main)
     } else {
         Prompt::invitation(scene)
     }

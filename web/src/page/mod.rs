@@ -96,6 +96,11 @@ impl Page<'_> {
         !needs_panel && !show.has(PartSet::RULES) && self.panels.current_lesson().is_none()
     }
 
+    /// Whether a figure's log table has no ring beside it.
+    fn is_lone_table(&self) -> bool {
+        !self.appearance.show.has(PartSet::RING) && self.fits_figure()
+    }
+
     fn is_captioned_figure(&self) -> bool {
         self.appearance.show != PartSet::ALL && self.fits_figure() && figure::has_steps(self)
     }
@@ -141,6 +146,7 @@ impl Page<'_> {
     fn header(&self) -> Part {
         let props = header::Props {
             warning: self.scene.cluster.warning(),
+            is_paced: self.scene.is_paced,
             dark: self.appearance.is_dark(),
             full_page: self.appearance.is_full_page,
             tour_step: self.panels.tour_step,

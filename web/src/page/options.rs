@@ -23,6 +23,8 @@ pub(crate) struct Options {
     pub(crate) seed: u64,
     /// The `speed` attribute: real seconds per simulated second, in thousandths.
     pub(crate) slowdown_milli: Option<u64>,
+    /// Whether that speed only scales the film. It does if a paced element is attached to the document again.
+    pub(crate) is_paced: bool,
     pub(crate) config: Config,
     pub(crate) theme: Theme,
     pub(crate) lang: Lang,
@@ -102,6 +104,7 @@ impl Attributes<'_> {
             state: self.text("state").map(|code| code.trim().into()),
             seed,
             slowdown_milli,
+            is_paced: self.get("paced").is_truthy(),
             config,
             theme,
             lang: self.language(),

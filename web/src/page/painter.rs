@@ -56,6 +56,9 @@ pub(crate) struct Painter {
     painted_at: Option<PaintTime>,
     /// The real time since the last frame was painted.
     elapsed_us: u64,
+    /// The simulated time of that frame, and the slowdown measured since the frame before it.
+    frame_us: u64,
+    slowdown_milli: u64,
     /// Reused to format attributes.
     buffer: String,
 }
@@ -90,6 +93,8 @@ impl Painter {
             slides: reduced_motion.then(|| every(SLIDES_EVERY_US)),
             painted_at: None,
             elapsed_us: 0,
+            frame_us: 0,
+            slowdown_milli: u64::MAX,
             buffer: String::new(),
         }
     }
@@ -190,7 +195,7 @@ impl Painter {
 
     /// Whether painting can wait until the timers next move.
     pub(crate) fn moves_only_timers(&self) -> bool {
-        self.scene.slowdown_milli >= TIMERS_SLOWDOWN_MILLI_MIN
+        self.slowdown_milli >= TIMERS_SLOWDOWN_MILLI_MIN
             && self.scene.in_flight().next().is_none()
             && self.scene.activity.effects_at(self.timers_us).next().is_none()
     }
@@ -206,7 +211,9 @@ impl Painter {
             return;
         }
 
-        let is_fast = self.scene.slowdown_milli < TIMERS_SLOWDOWN_MILLI_MIN;
+        let played_us = now.us.saturating_sub(std::mem::replace(&mut self.frame_us, now.us));
+        self.slowdown_milli = (elapsed_us * 1_000).checked_div(played_us).unwrap_or(u64::MAX);
+        let is_fast = self.slowdown_milli < TIMERS_SLOWDOWN_MILLI_MIN;
         self.since_timers_us += elapsed_us;
         let timers_due = self.timers_interval.advance(elapsed_us) || is_fast;
         // The clock and the slider update only in frames in which the timers move, because a repaint costs about the
@@ -219,7 +226,7 @@ impl Painter {
             clock_due = self.clock_interval.advance(since_us);
             slider_due = self.slider_interval.advance(since_us);
         }
-        let cursor_moves_with_timers = self.scene.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
+        let cursor_moves_with_timers = self.slowdown_milli < CURSOR_SLOWDOWN_MILLI_MIN;
         let cursor_due = clock_due || (timers_due && cursor_moves_with_timers);
 
         self.paint_canvas(now);

@@ -75,8 +75,14 @@ pub(super) fn zone_bar(page: &Page) -> Option<Part> {
 }
 
 pub(super) fn headline(page: &Page) -> Part {
-    let text = view::headline(page.scene, page.appearance.layers);
+    let text = view::narration(page.scene, page.appearance.layers);
     Part::new(headline::view, (text, page.ui.locale))
+}
+
+/// The line that takes a caption's place while an example plays. It is empty until something happens.
+pub(super) fn subtitle(page: &Page) -> Option<String> {
+    let text = page.scene.subtitle.as_ref().map(|text| text.text(page.ui.locale));
+    page.scene.is_between_captions().then(|| text.unwrap_or_default())
 }
 
 // The log table.
@@ -98,6 +104,7 @@ pub(super) fn logs(page: &Page) -> Part {
         columns: page.panels.log_scroll.columns(&page.scene.logs, has_spare_column),
         at_end: page.panels.log_scroll.is_at_end(),
         has_buttons: page.appearance.show != PartSet::ALL || page.tab() != Tab::Start,
+        crashes_servers: page.is_lone_table() && !page.appearance.is_readonly && page.scene.trace.is_none(),
         is_terms_only: page.scene.cluster.shows_only_terms,
         ui: page.ui.clone(),
     };
@@ -121,7 +128,7 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
 
 /// The log table's style: `Pointers`, unless a figure shows the table without the ring.
 fn table_style(page: &Page) -> TableStyle {
-    if page.appearance.show.has(PartSet::RING) || !page.fits_figure() {
+    if !page.is_lone_table() {
         return TableStyle::Pointers;
     }
     TableStyle::of_lone_table(page.table_layers(), page.appearance.omissions, page.scene.logs.len())

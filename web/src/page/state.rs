@@ -102,13 +102,16 @@ impl Appearance {
     /// choice of countdowns is applied on top.
     pub(crate) fn derive_for_scene(&mut self, scene: &Scene) -> bool {
         let before = *self;
-        // On the whole page, a reader who leaves an example gets every mark back. A figure keeps the example's layers.
-        let ignores_example =
-            self.requested.show == Some(PartSet::ALL) && scene.example.as_ref().is_some_and(|open| open.has_left);
-        let wanted = if ignores_example {
+        // On the whole page, a reader who leaves an example gets every mark back. A figure gets back what moves.
+        let has_left = scene.example.as_ref().is_some_and(|open| open.has_left);
+        let mut scripted = scene.presentation();
+        if has_left {
+            scripted.layers = scripted.layers.map(Layers::with_motion);
+        }
+        let wanted = if has_left && self.requested.show == Some(PartSet::ALL) {
             self.requested
         } else {
-            self.requested.or(scene.presentation())
+            self.requested.or(scripted)
         };
 
         self.stop_picture = if self.has_own_parts() {
@@ -132,6 +135,19 @@ impl Appearance {
             .has_countdowns
             .map_or(layers, |is_on| layers.with_countdowns(is_on));
         before != *self
+    }
+
+    /// The layers of the picture in which messages move, for the director.
+    pub(crate) fn watched_layers(&self, scene: &Scene) -> Layers {
+        if self.show.has(PartSet::RING) || self.stop_picture == StopPicture::Ring {
+            self.layers.for_scene(scene)
+        } else if self.show.has(PartSet::SEQUENCE) && self.stop_picture == StopPicture::Sequence {
+            self.stop_look(scene)
+                .and_then(|look| look.layers)
+                .unwrap_or(self.layers)
+        } else {
+            self.layers.without_messages()
+        }
     }
 
     /// Adapts to the playground's current size. Returns whether anything has changed.

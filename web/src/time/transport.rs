@@ -4,7 +4,9 @@
 
 use playground_text::controls as words;
 use raft_playground::model::TimePanel;
-use raft_playground::session::{Action, slowdown_milli, speed_in_short, speed_step, speed_text};
+use raft_playground::session::{
+    Action, PACED_MILLI, pace_texts, slowdown_milli, speed_in_short, speed_step, speed_text,
+};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -24,7 +26,7 @@ pub(crate) struct Props {
     pub(crate) slowdown_milli: u64,
     /// Whether playback slows down automatically.
     pub(crate) is_paced: bool,
-    /// The speed slider's maximum.
+    /// The speed slider's maximum at a constant speed.
     pub(crate) speed_steps: u64,
     pub(crate) lanes: lanes::Props,
     /// The end of the history, if an earlier time is shown.
@@ -108,17 +110,22 @@ fn history_buttons(props: &Props) -> Html {
 
 /// A logarithmic slider, faster to the right, and the speed in words.
 fn speed_slider(props: &Props) -> Html {
-    let on_input = props.ui.on_some(|event: InputEvent| {
+    let is_paced = props.is_paced;
+    let on_input = props.ui.on_some(move |event: InputEvent| {
         let slider = dom::target_as::<HtmlInputElement>(&event)?;
         let milli = slowdown_milli(slider.value().parse().ok()?);
-        Some(Action::SetSlowdown { milli })
+        Some(Action::set_speed(milli, is_paced))
     });
 
     let milli = props.slowdown_milli;
-    let steps = props.speed_steps;
+    let [min, max] = if is_paced {
+        [*PACED_MILLI.end(), *PACED_MILLI.start()].map(speed_step)
+    } else {
+        [0, props.speed_steps]
+    };
     let locale = props.ui.locale;
     let [speed, in_short] = if props.is_paced {
-        [words::paced(), words::paced_in_short()]
+        pace_texts(milli)
     } else {
         [speed_text(milli), speed_in_short(milli)]
     };
@@ -129,8 +136,8 @@ fn speed_slider(props: &Props) -> Html {
             <span>{ words::slower_end().text(locale) }</span>
             <input
                 type="range"
-                min="0"
-                max={steps.to_string()}
+                min={min.to_string()}
+                max={max.to_string()}
                 value={speed_step(milli).to_string()}
                 oninput={on_input}
                 aria-label={label}

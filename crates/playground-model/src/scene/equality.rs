@@ -44,6 +44,7 @@ impl PartialEq for Scene {
             practice,
             trace,
             playing,
+            subtitle,
             slowdown_milli,
             is_paced,
             is_away,
@@ -68,6 +69,7 @@ impl PartialEq for Scene {
             && *example == other.example
             && *practice == other.practice
             && *trace == other.trace
+            && *subtitle == other.subtitle
             && *playing == other.playing
             && *slowdown_milli == other.slowdown_milli
             && *is_paced == other.is_paced

@@ -166,6 +166,9 @@ impl<'a> Subject<'a> {
 
     /// What the author has chosen to leave out, for the current caption or else for the whole example.
     fn omissions(&self) -> Omissions {
+        if self.sequence.left_after.is_some() {
+            return Omissions::default();
+        }
         let of_example = self.example.map(|example| example.sequence.omissions);
         self.look
             .and_then(|look| look.omissions)

@@ -75,6 +75,8 @@ fn choose_lifelines(subject: &Subject, actors: &[Actor]) -> Vec<Actor> {
     let omissions = subject.omissions();
     let is_hidden = |actor: &Actor| actor.server().is_some_and(|server| omissions.hides_row(server));
     let mut lifelines = match listed_by_caption.or(listed_by_example) {
+        // The reader's actions can involve anybody.
+        _ if subject.sequence.left_after.is_some() => actors.to_vec(),
         Some(listed) if !listed.is_empty() => listed.clone(),
         _ => actors.iter().copied().filter(|actor| !is_hidden(actor)).collect(),
     };

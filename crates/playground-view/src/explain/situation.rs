@@ -19,6 +19,14 @@ pub struct Headline {
     pub detail: Option<Text>,
 }
 
+/// The event that playback is showing, or else the headline.
+pub fn narration(scene: &Scene, layers: Layers) -> Headline {
+    match scene.subtitle.clone() {
+        Some(main) => Headline { main, detail: None },
+        None => headline(scene, layers),
+    }
+}
+
 /// The headline for a scene. It mentions clients only if `layers` shows them.
 pub fn headline(scene: &Scene, layers: Layers) -> Headline {
     let situation = &*scene.situation;
@@ -35,10 +43,17 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
             [] => (describe_election(situation), down_names(situation).map(words::down)),
             [leader] if leader.standing == Standing::Sound => return sound_leader_headline(situation, leader, layers),
             [new, old, ..] if new.standing == Standing::Sound => describe_two_leaders(new, old),
-            [leader, ..] => describe_troubled_leader(situation, leader),
+            [leader, ..] => describe_troubled_leader(leader),
         }
     };
-    let detail = describe_affected_write(situation, layers).or(consequence);
+    // An election behind a leader's back is newer than a write that is stuck.
+    let is_challenged =
+        situation.shortage.is_none() && !situation.leaders.is_empty() && !situation.candidates.is_empty();
+    let detail = if is_challenged {
+        Some(describe_election(situation))
+    } else {
+        describe_affected_write(situation, layers).or(consequence)
+    };
     Headline { main, detail }
 }
 
@@ -129,9 +144,9 @@ fn accepts_in_vain(leader: &Leader) -> Option<Text> {
 }
 
 /// Describes a leader that cannot commit, although a majority is left.
-fn describe_troubled_leader(situation: &Situation, leader: &Leader) -> (Text, Option<Text>) {
+fn describe_troubled_leader(leader: &Leader) -> (Text, Option<Text>) {
     let server = leader.server;
-    let (main, consequence) = match leader.standing {
+    match leader.standing {
         Standing::Paused => (words::paused(server), None),
         Standing::Deaf => (words::deaf(server), Some(words::still_heard())),
         Standing::CutOff if leader.duty == Some(Duty::JointConsensus) => {
@@ -142,11 +157,6 @@ fn describe_troubled_leader(situation: &Situation, leader: &Leader) -> (Text, Op
             accepts_in_vain(leader),
         ),
         Standing::Outdated | Standing::Sound => (words::outdated(server), Some(words::will_step_down(server))),
-    };
-    if situation.candidates.is_empty() {
-        (main, consequence)
-    } else {
-        (main, Some(describe_election(situation)))
     }
 }
 

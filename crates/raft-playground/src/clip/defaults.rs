@@ -9,7 +9,6 @@
 //! Consequences are followed until the cluster has *settled*, that is, until no message has carried news for a while.
 //! A range that would play for too long is shortened. All ranges are in simulated microseconds.
 
-use super::motion::Motion;
 use super::{Clip, Look, Range};
 use crate::session::{Moment, Position};
 
@@ -159,8 +158,8 @@ impl Clip {
         let ahead = command_us..=command_us + TIMEOUTS_AHEAD * timeout_us;
         // The cluster must be quiet for longer than the longest election timeout, which is `2 * timeout_us`.
         let quiet_us = 5 * timeout_us / 2;
-        match Motion::survey(&mut *self.player, &ahead) {
-            Ok(motion) => motion.settles_at(command_us, quiet_us),
+        match self.survey(&ahead) {
+            Ok(footage) => footage.settles_at(command_us, quiet_us),
             // If the range is too long to survey, allow enough time for one election.
             Err(_) => command_us + 3 * timeout_us,
         }

@@ -1,5 +1,4 @@
-//! The frames of a clip. Playback is slow while messages carry news, speeds up while the cluster waits, and holds still
-//! for captions.
+//! The frames of a clip. They follow the director's pace, and hold still for captions.
 //!
 //! A *step* is a caption, and its *pose* is the moment that the caption describes best. A step is either a *stop*,
 //! chosen in advance like an example's captions, or a *story line*, generated from an event.
@@ -11,8 +10,8 @@ use playground_picture::sheet::FrameLayout;
 use playground_text::{Text, share as words};
 
 use super::Look;
-use super::motion::Motion;
 use super::steps::Step;
+use crate::director::{Footage, pace_to_stop};
 use crate::session::Position;
 
 /// The maximum length of a clip.
@@ -21,13 +20,8 @@ pub const SECONDS_MAX: u64 = 120;
 const WIDTH: f64 = 640.0;
 /// Twenty frames a second. GIF delays are in hundredths of a second.
 const FRAME_MS: u64 = 50;
-/// The number of frames in which a message crosses the ring.
-const FLIGHT_FRAMES: u64 = 14;
-/// A wait is sped up by at least this factor, and takes at most `WAIT_FRAMES_MAX` frames.
-const WAIT_SPEEDUP: u64 = 4;
-const WAIT_FRAMES_MAX: u64 = 20;
-/// The maximum number of frames between two captions.
-const STRETCH_FRAMES_MAX: usize = 160;
+/// The longest time between two captions.
+const STRETCH_SECONDS_MAX: f64 = 8.0;
 /// The minimum time for which a step holds still. The last frame is held for an extra `REST_MS`.
 const HOLD_MS: u64 = 500;
 const REST_MS: u64 = 2_500;
@@ -61,11 +55,11 @@ impl Film {
     pub(super) fn new(
         steps: Vec<Step>,
         end_us: u64,
-        motion: &Motion,
+        footage: &Footage,
         look: Look,
         servers: usize,
     ) -> Result<Film, Text> {
-        let frames = plan_frames(&steps, end_us, motion, &look);
+        let frames = plan_frames(&steps, end_us, footage, &look);
         let seconds = frames.iter().map(|frame| frame.delay_ms).sum::<u64>().div_ceil(1_000);
         if seconds > SECONDS_MAX {
             return Err(words::too_long(seconds, SECONDS_MAX));
@@ -112,7 +106,7 @@ impl Film {
     }
 }
 
-fn plan_frames(steps: &[Step], end_us: u64, motion: &Motion, look: &Look) -> Vec<Frame> {
+fn plan_frames(steps: &[Step], end_us: u64, footage: &Footage, look: &Look) -> Vec<Frame> {
     let mut frames = Vec::new();
     for (nth, step) in steps.iter().enumerate() {
         let frame = |position, delay_ms| Frame {
@@ -120,18 +114,14 @@ fn plan_frames(steps: &[Step], end_us: u64, motion: &Motion, look: &Look) -> Vec
             step: nth,
             delay_ms,
         };
-        let moving = |from, to| {
-            frame_times(from, to, step.at_us, motion)
-                .into_iter()
-                .map(|us| frame(Position::at(us), FRAME_MS))
-        };
 
         let next = steps.get(nth + 1);
-        let before: Vec<Frame> = moving(step.at_us, step.pose.us).collect();
-        // Skip the first frame, which would repeat the pose.
-        let mut after: Vec<Frame> = moving(step.pose.us, next.map_or(end_us, |next| next.at_us))
-            .skip(1)
-            .collect();
+        let times = frame_times(step.at_us, next.map_or(end_us, |next| next.at_us), footage, look);
+        let moving = times
+            .into_iter()
+            .filter(|&us| us != step.pose.us)
+            .map(|us| frame(Position::at(us), FRAME_MS));
+        let (before, mut after): (Vec<Frame>, Vec<Frame>) = moving.partition(|frame| frame.position.us < step.pose.us);
         if next.is_none() && end_us > step.pose.us {
             after.push(frame(Position::at(end_us), FRAME_MS));
         }
@@ -157,30 +147,22 @@ fn hold_ms(step: &Step, look: &Look, moving_ms: u64) -> u64 {
     reading_ms.saturating_sub(moving_ms).max(hold_ms_min).max(HOLD_MS)
 }
 
-/// The frame times from `from` until just before `to`. Playback also slows down just after `step_us`, so that the
-/// step's effect can be seen.
-fn frame_times(from: u64, to: u64, step_us: u64, motion: &Motion) -> Vec<u64> {
-    let slow_us = (motion.flight_us / FLIGHT_FRAMES).max(1);
-    let mut times = Vec::new();
-    let mut us = from;
-    while us < to {
-        if let Some(flight_us) = motion.flight_at(us) {
-            times.push(us);
-            us += (flight_us / FLIGHT_FRAMES).max(slow_us);
-        } else if us < step_us + motion.flight_us {
-            times.push(us);
-            us += slow_us;
-        } else {
-            // Nothing is worth watching until the next flight, so cover the wait in a few evenly spaced frames.
-            let wait_us = motion.next_flight_us(us).unwrap_or(to).min(to) - us;
-            let count = (wait_us / (WAIT_SPEEDUP * slow_us)).clamp(1, WAIT_FRAMES_MAX);
-            times.extend((0..count).map(|nth| us + wait_us * nth / count));
-            us += wait_us;
-        }
-    }
-
-    let stride = times.len().div_ceil(STRETCH_FRAMES_MAX).max(1);
-    times.into_iter().step_by(stride).collect()
+/// The frame times from `from_us` until just before `to_us`.
+fn frame_times(from_us: u64, to_us: u64, footage: &Footage, look: &Look) -> Vec<u64> {
+    let pace = pace_to_stop(
+        &footage.between(from_us, to_us),
+        look.layers,
+        from_us,
+        to_us,
+        STRETCH_SECONDS_MAX,
+    );
+    let real_times = (0..pace.real_us()).step_by(FRAME_MS as usize * 1_000);
+    let mut times: Vec<u64> = real_times
+        .map(|us| pace.cluster_us(us))
+        .filter(|&us| us < to_us)
+        .collect();
+    times.dedup();
+    times
 }
 
 /// The time needed to read a caption: a moment to find it, then about 220 English words or 350 Chinese characters a

@@ -4,15 +4,14 @@
 //! [`Clip::film`] once to plan the frames, and then [`Clip::frame`] for each. A strip takes only [`Clip::strip`].
 //!
 //! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `steps` finds the
-//! moments that get a caption, `motion` finds the times at which there is something to watch, and `film` turns both
-//! into frames. `defaults` chooses the range, `poster` draws a single step, and `strip` draws several.
+//! moments that get a caption, and `film` fills the time between them with frames, at the director's pace.
+//! `defaults` chooses the range, `poster` draws a single step, and `strip` draws several.
 //!
 //! A *step* is a caption with its moment. A *stop* is a step that was chosen in advance, like an example's captions.
 //! The other steps come from the *story*, the page's list of events. The *reader* is the person who saves the clip.
 
 mod defaults;
 mod film;
-mod motion;
 mod poster;
 mod sequence;
 mod steps;
@@ -31,11 +30,11 @@ use playground_picture::palette::Theme;
 use playground_picture::svg::{Colors, Element};
 use playground_picture::{Arrangement, Caption, Still, sheet};
 
+use crate::director::{Footage, scout};
 use crate::lesson::LinkTarget;
 use crate::session::{Player, Position, Session};
 use defaults::Script;
 use film::FrameContent;
-use motion::Motion;
 use steps::{Step, join_sentences};
 
 /// A stretch of cluster time, in microseconds.
@@ -45,6 +44,8 @@ pub type Range = RangeInclusive<u64>;
 pub const STILLS_MAX: usize = 24;
 /// The number of steps before and after the default range that the reader can choose from.
 const CHOICES: usize = 30;
+/// How far a range can extend beyond the end of the history. A single seek cannot go any further.
+const AHEAD_US_MAX: u64 = 60_000_000;
 
 /// The appearance of a clip or a strip.
 #[derive(Clone, Debug)]
@@ -210,10 +211,29 @@ impl Clip {
 
     /// Plans the frames of a clip.
     pub fn film(&mut self, range: &Range, look: &Look) -> Result<Film, Text> {
-        let motion = Motion::survey(&mut *self.player, range)?;
+        let footage = self.survey(range)?;
         let steps = self.film_steps(range, look.layers);
         let servers = self.scene_at(Position::at(*range.end())).seats();
-        Film::new(steps, *range.end(), &motion, look.clone(), servers)
+        Film::new(steps, *range.end(), &footage, look.clone(), servers)
+    }
+
+    /// What there is to see in a range. Fails if it is empty, ends too far beyond the history or has too many events.
+    fn survey(&mut self, range: &Range) -> Result<Footage, Text> {
+        if range.is_empty() {
+            return Err(words::ends_before_start());
+        }
+        let [_, end_us] = self.player.time_us();
+        let latest_us = end_us + AHEAD_US_MAX;
+        if *range.end() > latest_us {
+            return Err(words::too_far(latest_us));
+        }
+        self.player
+            .go_to_position(Position::at(range.start().saturating_sub(1)));
+        let footage = self.player.look_ahead(*range.end());
+        if footage.end_us < *range.end() {
+            return Err(words::too_many_events(scout::STEPS_MAX));
+        }
+        Ok(footage)
     }
 
     /// Draws a frame. Drawing frames in order is fastest.

@@ -7,7 +7,6 @@ use playground_picture::svg::Element;
 use playground_picture::{poster, strip};
 use playground_text::{Text, share as words};
 
-use super::motion::Motion;
 use super::steps::Step;
 use super::{Clip, Look, Range, STILLS_MAX};
 
@@ -15,7 +14,7 @@ impl Clip {
     /// Draws a strip with one numbered still per step.
     pub fn strip(&mut self, range: &Range, look: &Look) -> Result<Element, Text> {
         // The survey only serves to reject a range that is empty, too far ahead or too busy.
-        Motion::survey(&mut *self.player, range)?;
+        self.survey(range)?;
         if look.is_sequence {
             return Ok(self.sequence_of_range(range, look));
         }

@@ -40,7 +40,7 @@ pub struct Visit {
     pub is_own_attempt: bool,
     /// Whether the user is asked to predict what the cluster will do.
     pub asks_questions: bool,
-    /// Whether playback slows down automatically for elections and writes.
+    /// Whether the director sets the speed.
     pub is_paced: bool,
     /// Whether the failure table, which lists the effects of outages, is open.
     pub shows_failures: bool,
@@ -68,7 +68,7 @@ impl Visit {
             shows_failures: scene.selection == Selection::Failures,
             home: session.home_code(),
             is_playing: session.is_playing(),
-            slowdown_milli: session.chosen_slowdown_milli(),
+            slowdown_milli: scene.slowdown_milli,
             first_steps: session.first_steps_done(),
             ..Visit::default()
         }

@@ -25,7 +25,7 @@ use super::example::ActiveExample;
 use super::first_steps::Plan;
 use super::requests::Requests;
 use super::workbench::{Undone, Workbench};
-use super::{Feedback, Session, config, faults, speed};
+use super::{Feedback, Session, config, faults};
 
 impl Session {
     /// Carries out an action. An action that is impossible at the moment is ignored.
@@ -39,6 +39,7 @@ impl Session {
         if !self.example.open().is_some_and(ActiveExample::has_task) {
             self.questions.ask_about_commands(leader_before, &mut self.bench);
         }
+        self.bench.playhead.update_subtitle(0, self.watched_layers);
         self.bench.scenes.invalidate_all();
     }
 
@@ -67,9 +68,11 @@ impl Session {
             Action::Pause => self.bench.playhead.pause(),
             Action::TogglePlay if self.is_playing() => self.bench.playhead.pause(),
             Action::Play | Action::TogglePlay => self.play(),
-            Action::Slower => self.set_slowdown(speed::slower(self.slowdown_milli())),
-            Action::Faster => self.set_slowdown(speed::faster(self.slowdown_milli())),
-            Action::SetSlowdown { milli } => self.set_slowdown(milli),
+            Action::Slower
+            | Action::Faster
+            | Action::SetSlowdown { .. }
+            | Action::SetPace { .. }
+            | Action::ToggleConstantSpeed => self.bench.playhead.playback.change_speed(&action),
 
             // The cursor
             Action::Forward if self.has_next_stop() => self.in_example(ActiveExample::run_to_next_stop),
@@ -140,6 +143,8 @@ impl Session {
             Action::OpenExample { example, stop } => self.open_example(example, stop),
             Action::CloseExample => self.return_home(),
             Action::NextStop => self.in_example(ActiveExample::run_to_next_stop),
+            Action::ReplayStep => self.in_example(ActiveExample::replay_step),
+            Action::FinishStep => self.finish_step(),
             Action::GoToStop(stop) => self.in_example(|open, bench| open.go_to_stop(stop, bench)),
             Action::GoToMoment(moment) => self.in_example(|open, bench| open.go_to_moment(moment, bench)),
             Action::LeaveExample => self.in_example(ActiveExample::leave),

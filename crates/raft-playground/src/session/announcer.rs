@@ -181,7 +181,7 @@ mod tests {
         session.update(action);
         let mut all = take_announcements(session);
         session.update(Action::Play);
-        for _ in 0..10 {
+        for _ in 0..20 {
             session.tick(LONG_FRAME_US);
             all.extend(take_announcements(session));
         }

@@ -4,6 +4,7 @@ use playground_model::Selection;
 use raft_sim::{Code, Recording, Timeline};
 
 use super::first_steps::FirstSteps;
+use super::opening;
 use super::sharing::code_of;
 use super::undo::UndoStack;
 use super::workbench::Workbench;
@@ -14,8 +15,6 @@ pub struct Home {
     timeline: Timeline,
     undo_stack: UndoStack,
     first_steps: FirstSteps,
-    /// Whether playback slows down for elections and writes, as on a first visit.
-    is_paced: bool,
     shows_failures: bool,
 }
 
@@ -23,7 +22,8 @@ impl Home {
     /// Saves the cluster on the workbench. Returns `None` if the cluster is unused, as when a link opens an example.
     pub(super) fn of(bench: &Workbench) -> Option<Home> {
         let shows_failures = bench.selected.current() == Selection::Failures;
-        let is_used = bench.timeline().end().step > 0 || shows_failures || bench.is_paced;
+        let is_used =
+            bench.timeline().end().step > 0 || shows_failures || opening::is_untouched(bench.timeline().recording());
         is_used.then(|| Home::rebuilt(bench, shows_failures))
     }
 
@@ -34,7 +34,6 @@ impl Home {
             timeline: bench.timeline().clone(),
             undo_stack: bench.undo_stack.clone(),
             first_steps: bench.first_steps.clone(),
-            is_paced: bench.is_paced,
             shows_failures,
         }
     }
@@ -44,7 +43,6 @@ impl Home {
         bench.playhead.pause();
         bench.undo_stack = self.undo_stack;
         bench.first_steps = self.first_steps;
-        bench.is_paced = self.is_paced;
         bench.return_to_cluster(self.timeline);
         if self.shows_failures {
             bench.select(Selection::Failures);

@@ -67,16 +67,16 @@ pub use player::{Player, Position};
 pub use raft_scenario::Phrase;
 pub use sharing::link_problem;
 pub use speed::{
-    SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS, slowdown_milli,
-    speed_in_short, speed_step, speed_text,
+    PACED_MILLI, SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS,
+    pace_texts, slowdown_milli, speed_in_short, speed_step, speed_text,
 };
 pub use stop_condition::Wait;
 pub use workbench::ReplacedCluster;
 
 pub use playground_model::Action;
 
-use playground_model::MessageKind;
 use playground_model::figure::Lights;
+use playground_model::{Layers, MessageKind};
 use playground_view::{latest_kinds, lights};
 
 use example::ExampleState;
@@ -96,6 +96,8 @@ pub struct Session {
     feedback: Feedback,
     /// Whether the sequence diagram is visible. It is not computed while it is hidden.
     shows_sequence: bool,
+    /// What the reader can see. Nothing else takes time or is narrated.
+    watched_layers: Layers,
 }
 
 /// What the page shows about the last action, until the next one.
@@ -152,6 +154,7 @@ impl Session {
             stop_condition: StopCondition::Nothing,
             feedback: Feedback::None,
             shows_sequence: false,
+            watched_layers: Layers::DEFAULT,
         }
     }
 
@@ -175,11 +178,6 @@ impl Session {
 
     pub fn is_playing(&self) -> bool {
         self.bench.playhead.is_playing()
-    }
-
-    /// The user's speed, regardless of what an example suggests.
-    pub fn chosen_slowdown_milli(&self) -> u64 {
-        self.bench.playhead.playback.slowdown_milli()
     }
 
     pub fn seed(&self) -> u64 {
@@ -257,10 +255,9 @@ impl Session {
         self.bench.first_steps.done
     }
 
-    /// Ticks off what the user did before a reload, and restores the first visit's pace.
-    pub fn restore_first_steps(&mut self, done: [bool; 4], is_paced: bool) {
+    /// Ticks off what the user did before a reload.
+    pub fn restore_first_steps(&mut self, done: [bool; 4]) {
         self.bench.first_steps.done = done;
-        self.bench.is_paced = is_paced;
         self.bench.scenes.invalidate_all();
     }
 }

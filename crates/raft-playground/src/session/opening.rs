@@ -1,10 +1,9 @@
-//! The *opening* is the history that plays on a first visit: an uncontested election and one write. Playback slows
-//! down for both, so that a newcomer can follow them.
+//! The *opening* is the history that plays on a first visit: an uncontested election and one write.
 //!
 //! The opening is an ordinary recording. The user's first command replaces whatever is still to come.
 
 use raft_core::Instant;
-use raft_sim::{ClientId, Command, Config, EventKind, MilestoneKind, Recording, Timeline};
+use raft_sim::{ClientId, Command, Config, Recording, Timeline};
 
 /// In this seed's first election, S1 is the only candidate and gets every vote.
 const SEED: u64 = 19;
@@ -14,10 +13,6 @@ const LEAD_IN_US: u64 = 120_000;
 const PAUSE_US: u64 = 70_000;
 /// This long after the write, every server knows that it is committed.
 const RESULT_US: u64 = 150_000;
-/// After an election or a write has made progress, time passes slowly for this long: about one round trip.
-const BUSY_US: u64 = 24_000;
-/// Real time per simulated time while that lasts, in thousandths: 120 times slower than real time.
-const BUSY_SLOWDOWN_MILLI: u64 = 120_000;
 
 /// Simulates until a leader is elected, waits briefly and records the write `x=1`.
 pub(crate) fn recording() -> Recording {
@@ -45,31 +40,9 @@ pub(crate) fn result_at(opening: &Recording) -> Instant {
     written.at.after_us(RESULT_US)
 }
 
-/// The slowdown to use while an election or a write is making progress. `None` leaves the usual speed.
-pub(crate) fn slowdown_milli(timeline: &Timeline) -> Option<u64> {
-    let since = Instant(timeline.moment().at.0.saturating_sub(BUSY_US));
-    let is_busy = has_progress_since(timeline, since) || has_request_since(timeline, since);
-    is_busy.then_some(BUSY_SLOWDOWN_MILLI)
-}
-
-/// Whether a server has campaigned, won an election or committed an entry between `since` and now.
-fn has_progress_since(timeline: &Timeline, since: Instant) -> bool {
-    use MilestoneKind::{BecameCandidate, Committed, Elected};
-    let now = timeline.moment();
-    let latest_first = timeline.milestones().iter().rev();
-    latest_first
-        .take_while(|milestone| milestone.moment.at >= since)
-        // After a rewind, some milestones are in the future.
-        .filter(|milestone| milestone.moment <= now)
-        .any(|milestone| matches!(milestone.kind, BecameCandidate(_) | Elected(_) | Committed(_)))
-}
-
-/// Whether a client's request has been made or proposed between `since` and now.
-fn has_request_since(timeline: &Timeline, since: Instant) -> bool {
-    let latest_first = timeline.events().iter().rev();
-    latest_first
-        .take_while(|event| event.at >= since)
-        .any(|event| matches!(event.kind, EventKind::Asked { .. } | EventKind::Proposed { .. }))
+/// Whether this is the opening, without any command by the user.
+pub(crate) fn is_untouched(history: &Recording) -> bool {
+    history.commands.len() == 1 && given_commands(history) == 1
 }
 
 /// How many of a recording's commands are the opening's rather than the user's.
@@ -121,7 +94,7 @@ mod tests {
             "Every log has x=1, and S1’s heartbeats keep it in charge.",
         ];
         assert!(sentences.iter().map(|(text, _)| text).eq(expected), "{sentences:#?}");
-        assert!(sentences.iter().all(|&(_, ms)| ms >= 2_000), "{sentences:#?}");
+        assert!(sentences.iter().all(|&(_, ms)| ms >= 1_200), "{sentences:#?}");
     }
 
     #[test]

@@ -9,6 +9,8 @@ use super::{Action, Session};
 
 /// How far ahead `skip_to` searches for its goal, in cluster time.
 const SKIP_US_MAX: u64 = 60_000_000;
+/// How far ahead `stop_when` searches, so that the director can pace the way to the goal.
+const EXPECT_US_MAX: u64 = 3_000_000;
 
 impl Session {
     /// Carries out an instruction, such as `time out S3`. The error says why nothing was done.
@@ -32,7 +34,12 @@ impl Session {
     pub fn stop_when<'a>(&mut self, goal: impl Into<Phrase<'a>>) -> Result<(), Text> {
         let goal = goal.into();
         let judge = goal.judge(self.timeline()).map_err(|error| problem(goal, &error))?;
-        self.stop_condition = StopCondition::Goal(Box::new(judge));
+        let expected = solved_before(
+            &mut judge.clone(),
+            self.timeline().recording(),
+            self.now_us() + EXPECT_US_MAX,
+        );
+        self.stop_condition = StopCondition::Goal(Box::new(judge), expected);
         Ok(())
     }
 

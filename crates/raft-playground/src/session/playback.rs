@@ -1,8 +1,12 @@
 //! Whether time runs and how fast, for a cluster and for a trace.
 //!
 //! A speed is a *slowdown*: real time per cluster time, in thousandths. 25,000 is 25 times slower than real time.
+//! While playback is paced, the director sets the speed, and the slowdown only scales its film.
 
-use super::speed::SLOWDOWN_MILLI_MAX;
+use playground_model::Action;
+
+use super::speed::{self, PACED_MILLI, SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX};
+use crate::director::{Director, Subtitle};
 
 /// The most real time that one frame can catch up on. A longer gap means that the page was hidden or too slow.
 const CATCH_UP_US_MAX: u64 = 250_000;
@@ -13,6 +17,9 @@ pub(crate) struct Playback {
     state: PlayState,
     slowdown_milli: u64,
     slowdown_milli_min: u64,
+    is_paced: bool,
+    pub(crate) director: Director,
+    pub(crate) subtitle: Subtitle,
     /// Real time left over that does not yet add up to a simulated microsecond, in thousandths of a microsecond.
     remainder_milli: u64,
 }
@@ -26,11 +33,14 @@ enum PlayState {
 }
 
 impl Playback {
-    /// Starts paused. `slowdown_milli_min` is the fastest speed that can be set.
-    pub(crate) fn new(slowdown_milli: u64, slowdown_milli_min: u64) -> Playback {
+    /// Starts paused and paced. `slowdown_milli_min` is the fastest constant speed that can be set.
+    pub(crate) fn new(slowdown_milli_min: u64) -> Playback {
         Playback {
             state: PlayState::Paused,
-            slowdown_milli,
+            slowdown_milli: SLOWDOWN_MILLI_DEFAULT,
+            is_paced: true,
+            director: Director::default(),
+            subtitle: Subtitle::default(),
             slowdown_milli_min,
             remainder_milli: 0,
         }
@@ -67,26 +77,64 @@ impl Playback {
         }
     }
 
-    /// The user's speed. An example can override it.
     pub(crate) fn slowdown_milli(&self) -> u64 {
         self.slowdown_milli
     }
 
-    pub(crate) fn set_slowdown(&mut self, milli: u64) {
-        self.slowdown_milli = milli.clamp(self.slowdown_milli_min, SLOWDOWN_MILLI_MAX);
-        self.drop_remainder();
+    pub(crate) fn is_paced(&self) -> bool {
+        self.is_paced
     }
 
-    /// Converts a frame's real time into cluster time. The remainder carries over to the next frame, so the total does
-    /// not depend on the frame rate: at a slowdown of 25,000, 16,667 µs become 666 µs, and 17 µs are left over.
-    pub(crate) fn advance_us(&mut self, elapsed_us: u64, slowdown_milli: u64) -> u64 {
-        let due_milli = self.remainder_milli + elapsed_us.min(CATCH_UP_US_MAX) * 1_000;
-        self.remainder_milli = due_milli % slowdown_milli;
-        due_milli / slowdown_milli
+    /// Carries out one of the actions about the speed.
+    pub(crate) fn change_speed(&mut self, action: &Action) {
+        match *action {
+            Action::Slower => self.set_speed(speed::slower(self.slowdown_milli), self.is_paced),
+            Action::Faster => self.set_speed(speed::faster(self.slowdown_milli), self.is_paced),
+            Action::SetSlowdown { milli } => self.set_speed(milli, false),
+            Action::SetPace { milli } => self.set_speed(milli, true),
+            Action::ToggleConstantSpeed => self.set_speed(SLOWDOWN_MILLI_DEFAULT, !self.is_paced),
+            _ => {}
+        }
     }
 
-    /// After a jump, the fraction of a microsecond from before the jump must not count.
-    pub(crate) fn drop_remainder(&mut self) {
+    pub(crate) fn copy_speed(&mut self, other: &Playback) {
+        self.set_speed(other.slowdown_milli, other.is_paced);
+    }
+
+    fn set_speed(&mut self, milli: u64, is_paced: bool) {
+        let range = if is_paced {
+            PACED_MILLI
+        } else {
+            self.slowdown_milli_min..=SLOWDOWN_MILLI_MAX
+        };
+        self.slowdown_milli = milli.clamp(*range.start(), *range.end());
+        self.is_paced = is_paced;
+        if !is_paced {
+            self.director = Director::default();
+        }
         self.remainder_milli = 0;
+    }
+
+    /// The cluster time to play to after a frame. If playback is paced, the director must have been prepared.
+    ///
+    /// The remainder carries over to the next frame, so the total does not depend on the frame rate: at a slowdown of
+    /// 25,000, 16,667 µs become 666 µs, and 17 µs are left over.
+    pub(crate) fn advance(&mut self, now_us: u64, elapsed_us: u64) -> u64 {
+        let elapsed_us = elapsed_us.min(CATCH_UP_US_MAX);
+        if self.is_paced {
+            return self
+                .director
+                .advance(elapsed_us * SLOWDOWN_MILLI_DEFAULT / self.slowdown_milli);
+        }
+        let due_milli = self.remainder_milli + elapsed_us * 1_000;
+        self.remainder_milli = due_milli % self.slowdown_milli;
+        now_us + due_milli / self.slowdown_milli
+    }
+
+    /// Begins afresh after the event with this ID, because the cursor has jumped or the history has changed.
+    pub(crate) fn cut(&mut self, last_event: u64) {
+        self.remainder_milli = 0;
+        self.director = Director::default();
+        self.subtitle = Subtitle::after(last_event);
     }
 }

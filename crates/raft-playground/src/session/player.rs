@@ -10,6 +10,7 @@ use raft_core::Instant;
 
 use super::example::ActiveExample;
 use super::{Moment, Notice, Session};
+use crate::director::{Footage, scout};
 
 /// Up to this distance, playing forward is faster than starting from a checkpoint.
 const SMALL_MOVE_US: u64 = 1_000_000;
@@ -68,8 +69,11 @@ pub trait Player {
     /// Moves the cursor. Unlike a seek, this is cheap for many small moves forward.
     fn go_to_position(&mut self, position: Position);
 
-    /// The time of the first event after the cursor.
-    fn next_event_us(&self) -> Option<u64>;
+    /// What there is to see from the cursor up to a time.
+    fn look_ahead(&self, until_us: u64) -> Footage;
+
+    /// Sets what the reader can see, so that hidden messages take no time.
+    fn watch(&mut self, layers: Layers);
 
     /// The code of the history at the cursor, if it is a recording.
     fn recording_code(&self) -> Option<String> {
@@ -147,8 +151,12 @@ impl Player for Session {
         self.bench.scenes.invalidate_all();
     }
 
-    fn next_event_us(&self) -> Option<u64> {
-        self.timeline().next_step_at().map(|at| at.0)
+    fn look_ahead(&self, until_us: u64) -> Footage {
+        scout::look_ahead(self.timeline(), &[], Some(until_us))
+    }
+
+    fn watch(&mut self, layers: Layers) {
+        self.watched_layers = layers;
     }
 
     fn recording_code(&self) -> Option<String> {

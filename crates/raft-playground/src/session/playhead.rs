@@ -15,7 +15,7 @@
 //! | `skip_to` | a moment | seeks first, then replays what the story lacks |
 //! | `seek_to` | the slider's time | within the history, leaves the story outdated until `complete_story` |
 
-use playground_model::Layers;
+use playground_model::{Layers, Story};
 use playground_text::Text;
 use playground_view::explain::story::{Narrator, STORY_US};
 use raft_core::Instant;
@@ -23,7 +23,8 @@ use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Timeline, Wor
 
 use super::announcer::{Announcer, LastAction, Notice};
 use super::playback::Playback;
-use super::speed::{SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN};
+use super::speed::SLOWDOWN_MILLI_MIN;
+use crate::director::{Brief, scout};
 
 /// A new cluster starts this long before its first election timeout.
 const LEAD_IN_US: u64 = 20_000;
@@ -52,7 +53,7 @@ impl Playhead {
         let mut playhead = Playhead {
             narrator: Narrator::new(&timeline),
             is_story_outdated: false,
-            playback: Playback::new(SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MIN),
+            playback: Playback::new(SLOWDOWN_MILLI_MIN),
             announcer: Announcer::new(timeline.world()),
             timeline,
         };
@@ -133,6 +134,53 @@ impl Playhead {
         self.playback.pause();
     }
 
+    /// The cluster time to play to after a frame.
+    pub(crate) fn frame_end_us(&mut self, elapsed_us: u64, brief: Brief) -> u64 {
+        let now_us = self.now_us();
+        if self.playback.is_paced() {
+            let untold = self
+                .narrator
+                .lines_between(self.playback.subtitle.since_event, self.world().events());
+            let look_ahead = |until_us| scout::look_ahead(&self.timeline, untold, until_us);
+            self.playback.director.prepare(now_us, brief, look_ahead);
+        }
+        self.playback.advance(now_us, elapsed_us)
+    }
+
+    /// The next moment up to `until_us` at which a server is down, but restarts before any time has passed.
+    pub(crate) fn next_instant_restart(&self, until_us: u64) -> Option<Moment> {
+        let commands = &self.timeline.recording().commands;
+        let ahead = &commands[commands.partition_point(|(moment, _)| moment.step < self.world().steps())..];
+        let due = || ahead.iter().take_while(|(moment, _)| moment.at.0 <= until_us);
+        due().find_map(|(moment, command)| {
+            let Command::Restart { server } = *command else {
+                return None;
+            };
+            let mut just_before = due().filter(|(earlier, _)| earlier.at == moment.at && earlier < moment);
+            just_before
+                .any(|(_, command)| *command == Command::Crash { server })
+                .then_some(*moment)
+        })
+    }
+
+    /// A minor event is told only while it is on screen, and only if that delays no important one.
+    pub(crate) fn update_subtitle(&mut self, elapsed_us: u64, layers: Layers) {
+        let world = self.timeline.world();
+        let Playback { director, subtitle, .. } = &mut self.playback;
+        let is_fresh = |line: &Story| world.now().0 <= line.at_us + scout::GLANCE_US / 2;
+        let is_worth_telling = |line: &Story| {
+            layers.shows_actor(line.who)
+                && !director.is_stop_near()
+                && (line.kind.is_news() || (is_fresh(line) && !director.is_news_near()))
+        };
+        subtitle.follow(elapsed_us, self.narrator.latest(world.events()), is_worth_telling);
+    }
+
+    /// Makes the pace and the subtitle begin afresh at the cursor.
+    pub(crate) fn cut(&mut self) {
+        self.playback.cut(self.timeline.world().events());
+    }
+
     pub(crate) fn step(&mut self) {
         self.timeline.step_forward();
         self.narrator.update(&self.timeline);
@@ -185,7 +233,7 @@ impl Playhead {
         let end = self.timeline.end();
         if Instant(us) < end.at {
             self.timeline.seek_to(Instant(us));
-            self.playback.drop_remainder();
+            self.cut();
             self.announcer.skip_to(self.timeline.world());
             self.is_story_outdated = true;
         } else {
@@ -251,7 +299,7 @@ impl Playhead {
 
     /// Completes the story after the cursor has jumped, and skips the announcements in between.
     pub(crate) fn finish_jump(&mut self) {
-        self.playback.drop_remainder();
+        self.cut();
         let moment = self.timeline.moment();
         if !self.narrator.covers_cursor(&self.timeline) {
             self.restart_story_before(moment);
@@ -291,6 +339,7 @@ impl Playhead {
     /// Records a command at the cursor. In the past, this begins a new branch.
     pub(crate) fn record(&mut self, command: Command) {
         self.narrator.forget_future(&self.timeline);
+        self.cut();
         self.timeline.record(command);
         self.narrator.update(&self.timeline);
     }
@@ -302,6 +351,7 @@ impl Playhead {
     /// Shows another timeline and restarts the story at its cursor. Returns the old timeline.
     pub(crate) fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
         self.narrator = Narrator::new(&timeline);
+        self.playback.cut(timeline.world().events());
         std::mem::replace(&mut self.timeline, timeline)
     }
 

@@ -1,16 +1,16 @@
-//! Advances playback by one animation frame: decides how fast simulated time runs, and where it must pause.
-//!
-//! Speed is given as a *slowdown*: real time per simulated time, in thousandths. A `slowdown_milli` of 25,000 is 25
-//! times slower than real time. The `bench` holds the cluster on screen, and its `playhead` moves through its history.
+//! Advances playback by one animation frame: briefs the director, and decides where playback must pause.
 
-use super::example::ActiveExample;
+use playground_text::Text;
+use playground_view::headline;
+use raft_sim::{Instant, Moment};
+
+use super::example::{ActiveExample, PuzzleAttempt};
 use super::workbench::OnViolation;
 use super::{Action, Session};
+use crate::director::Brief;
 
 impl Session {
     /// Advances a playing session by `elapsed_us` of real time, the time since the last frame.
-    ///
-    /// The result depends only on the total time, not on the number of frames.
     pub fn tick(&mut self, elapsed_us: u64) {
         if !self.is_playing() {
             return;
@@ -19,14 +19,12 @@ impl Session {
         // A seek may have left the story, the list of events, out of date.
         self.bench.playhead.complete_story();
 
-        // Convert the real time to simulated time, and play that far unless something pauses playback on the way.
-        let slowdown_milli = self.temporary_slowdown_milli().unwrap_or(self.slowdown_milli());
-        let to_us = self.now_us() + self.bench.playhead.playback.advance_us(elapsed_us, slowdown_milli);
+        let subtitle_before = self.subtitle();
         let steps_before = self.world().steps();
         let span_us_before = self.bench.playhead.span_us();
-        let has_paused = self.pause_at_stop_before(to_us);
-        if !has_paused {
-            self.bench.play_to(to_us, self.on_violation());
+        let is_resting = self.bench.playhead.playback.director.rest(elapsed_us);
+        if !is_resting {
+            self.play_frame(elapsed_us);
         }
 
         // The cluster may now meet an example's goals, or have the leader that a click in the checklist for new users
@@ -36,9 +34,30 @@ impl Session {
             self.update(Action::TakeFirstStep(step));
         }
 
-        // The cached scene is outdated if the simulation has taken a step or the time slider's span has changed.
-        let has_changed = self.world().steps() != steps_before || self.bench.playhead.span_us() != span_us_before;
+        self.update_subtitle(elapsed_us);
+        let has_changed = self.world().steps() != steps_before
+            || self.bench.playhead.span_us() != span_us_before
+            || self.subtitle() != subtitle_before;
         self.bench.scenes.end_frame(elapsed_us, has_changed);
+    }
+
+    /// Converts the real time to simulated time, and plays that far unless something pauses playback on the way.
+    fn play_frame(&mut self, elapsed_us: u64) {
+        let to_us = self.bench.playhead.frame_end_us(elapsed_us, self.brief());
+        // No speed is slow enough to show a crash that is over at once, so playback rests there.
+        if let Some(restart) = self.bench.playhead.next_instant_restart(to_us)
+            && self.on_violation() == OnViolation::Continue
+            && self.bench.playhead.playback.director.begin_rest()
+        {
+            if !self.pause_at_stop_before(restart) {
+                self.bench.playhead.play_to_moment(restart);
+            }
+        } else if !self.pause_at_stop_before(Moment {
+            step: u64::MAX,
+            at: Instant(to_us),
+        }) {
+            self.bench.play_to(to_us, self.on_violation());
+        }
     }
 
     pub(super) fn play(&mut self) {
@@ -46,37 +65,66 @@ impl Session {
         self.in_example(ActiveExample::play);
     }
 
-    /// The speed on the slider: the example's suggestion, or else the user's choice.
-    pub(super) fn slowdown_milli(&self) -> u64 {
-        let suggested = self.example.open().and_then(ActiveExample::suggested_slowdown_milli);
-        suggested.unwrap_or(self.chosen_slowdown_milli())
-    }
-
-    pub(super) fn set_slowdown(&mut self, milli: u64) {
-        self.in_example(|open, _| open.use_chosen_speed());
-        self.bench.set_slowdown(milli);
-    }
-
-    /// The speed that overrides the slider for a while, if any. In order of priority, playback may be:
-    ///
-    /// 1. running to an example's next caption,
-    /// 2. running to the answer to a "What happens next?" question,
-    /// 3. fast-forwarding through a long wait in a puzzle, or
-    /// 4. pacing elections and writes for a first-time visitor.
-    fn temporary_slowdown_milli(&self) -> Option<u64> {
+    /// Tells the director what the reader sees, and where playback is heading.
+    fn brief(&self) -> Brief {
         let now = self.timeline().moment();
-        let usual_milli = self.slowdown_milli();
-        let to_next_caption = self.example.open().and_then(ActiveExample::run_slowdown_milli);
-        to_next_caption
-            .or_else(|| self.questions.slowdown_milli(now, usual_milli))
-            .or_else(|| self.example.attempt()?.skipping_slowdown_milli(now, usual_milli))
-            .or_else(|| self.bench.paced_slowdown_milli())
+        let attempt = self.example.attempt();
+        let stops = [
+            self.run_target(),
+            self.stop_condition.expected(),
+            self.questions.next_stop(now),
+            attempt.and_then(|attempt| attempt.solved_at(now)),
+        ];
+        Brief {
+            layers: self.watched_layers,
+            stop_us: stops
+                .into_iter()
+                .flatten()
+                .filter(|&stop| stop > now)
+                .map(|stop| stop.at.0)
+                .min(),
+            thinking_speed: attempt.map(PuzzleAttempt::thinking_speed),
+        }
+    }
+
+    /// The caption to which an example is running.
+    fn run_target(&self) -> Option<Moment> {
+        self.example.open().and_then(ActiveExample::run_target)
+    }
+
+    pub(super) fn finish_step(&mut self) {
+        if let Some(target) = self.run_target() {
+            self.pause_at_stop_before(target);
+        }
+    }
+
+    /// Between an example's captions, a line stays until the next one. Elsewhere, it gives way to the headline.
+    pub(super) fn subtitle(&self) -> Option<Text> {
+        let subtitle = &self.bench.playhead.playback.subtitle;
+        let is_guided = || {
+            self.example
+                .open()
+                .is_some_and(|open| open.has_next_stop(self.timeline()))
+        };
+        let text = subtitle.text()?;
+        ((self.is_playing() && !subtitle.is_stale()) || is_guided()).then(|| text.clone())
+    }
+
+    fn update_subtitle(&mut self, elapsed_us: u64) {
+        self.bench.playhead.update_subtitle(elapsed_us, self.watched_layers);
+        // If a step begins with a wait, say how things stand.
+        let playback = &self.bench.playhead.playback;
+        let has_time = || !playback.director.is_news_near() && !playback.director.is_stop_near();
+        if playback.subtitle.text().is_none() && self.run_target().is_some() && has_time() {
+            let text = headline(&self.scene(), self.watched_layers).main;
+            self.bench.playhead.playback.subtitle.show(text);
+        }
     }
 
     /// Whether a violated guarantee pauses playback. It does not while an example runs to its next caption or the
     /// embedding page waits for a goal, because those explain the violation themselves.
     pub(super) fn on_violation(&self) -> OnViolation {
-        let is_running = self.example.open().and_then(ActiveExample::run_target).is_some();
+        let is_running = self.run_target().is_some();
         if is_running || self.stop_condition.is_waiting() {
             OnViolation::Continue
         } else {
@@ -84,13 +132,14 @@ impl Session {
         }
     }
 
-    /// Plays to the first caption, met goal or question up to the time `us`, and pauses there. Returns false, without
+    /// Plays to the first caption, met goal or question up to `limit`, and pauses there. Returns false, without
     /// moving the cursor, if there is none.
-    fn pause_at_stop_before(&mut self, us: u64) -> bool {
+    fn pause_at_stop_before(&mut self, limit: Moment) -> bool {
+        let us = limit.at.0;
         // Find the earliest of the moments at which some part of the session wants to pause. A goal can come from the
         // page that embeds the playground, or from the open example.
         let timeline = self.bench.timeline();
-        let caption = self.example.open().and_then(ActiveExample::run_target);
+        let caption = self.run_target();
         let page_goal = self.stop_condition.met_before(timeline.recording(), us);
         let example_goal = self
             .example
@@ -98,7 +147,12 @@ impl Session {
             .and_then(|open| open.goals_met_before(timeline.recording(), us));
         let question = self.questions.next_stop(timeline.moment());
         let stops = [caption, page_goal, example_goal, question];
-        let Some(stop) = stops.into_iter().flatten().filter(|stop| stop.at.0 <= us).min() else {
+        let Some(stop) = stops
+            .into_iter()
+            .flatten()
+            .filter(|stop| stop.at.0 <= us && stop.step <= limit.step)
+            .min()
+        else {
             return false;
         };
 
@@ -107,6 +161,7 @@ impl Session {
         self.bench.playhead.pause();
         if caption == Some(stop) {
             self.in_example(|open, _| open.arrive_at_stop());
+            self.bench.playhead.cut();
         }
         if page_goal == Some(stop) {
             self.stop_condition.reach();

@@ -14,9 +14,6 @@ use raft_sim::{Command, Moment};
 use super::playhead::Playhead;
 use super::workbench::Workbench;
 
-/// After a guess, the answer comes within this much real time.
-const WAIT_US_MAX: u64 = 5_000_000;
-
 /// Whether the page asks what the running cluster does next.
 #[derive(Debug)]
 pub(crate) enum Questions {
@@ -132,13 +129,6 @@ impl Questions {
         } else {
             open.question.asked_at
         })
-    }
-
-    /// The speed while playback runs to the answer: the usual speed, or faster if that would take too long.
-    pub(crate) fn slowdown_milli(&self, now: Moment, usual_milli: u64) -> Option<u64> {
-        let question = &self.unanswered(now).filter(|open| open.guess.is_some())?.question;
-        let milli = (WAIT_US_MAX * 1_000).checked_div(question.decided_at.at.0 - question.asked_at.at.0)?;
-        Some(milli.clamp(1, usual_milli))
     }
 
     pub(crate) fn view(&self, now: Moment) -> Option<Prediction> {

@@ -2,6 +2,8 @@
 //!
 //! A speed is stored as a slowdown: real time per cluster time, in thousandths.
 
+use std::ops::RangeInclusive;
+
 use playground_text::{Text, controls};
 
 /// 10 times faster than real time.
@@ -10,6 +12,9 @@ pub const SLOWDOWN_MILLI_MIN: u64 = 100;
 pub const SLOWDOWN_MILLI_MAX: u64 = 1_000_000;
 /// 25 times slower than real time.
 pub const SLOWDOWN_MILLI_DEFAULT: u64 = 25_000;
+
+/// A paced film can play from 10 times faster to 10 times slower than normal.
+pub const PACED_MILLI: RangeInclusive<u64> = SLOWDOWN_MILLI_DEFAULT / 10..=SLOWDOWN_MILLI_DEFAULT * 10;
 
 /// The speeds that the keyboard's "slower" and "faster" select. Those below `SLOWDOWN_MILLI_MIN` are only for traces.
 const PRESETS_MILLI: [u64; 19] = [
@@ -80,6 +85,15 @@ pub fn speed_text(slowdown_milli: u64) -> Text {
 /// As in "25× slower".
 pub fn speed_in_short(slowdown_milli: u64) -> Text {
     describe(slowdown_milli, controls::slower_in_short, controls::faster_in_short)
+}
+
+/// The long and the short label of paced playback.
+pub fn pace_texts(slowdown_milli: u64) -> [Text; 2] {
+    if slowdown_milli == SLOWDOWN_MILLI_DEFAULT {
+        return [controls::paced(), controls::paced_in_short()];
+    }
+    let hundredths = SLOWDOWN_MILLI_DEFAULT * 100 / slowdown_milli;
+    [hundredths * 10; 2].map(controls::paced_by)
 }
 
 fn describe(slowdown_milli: u64, slower: fn(u64) -> Text, faster: fn(u64) -> Text) -> Text {

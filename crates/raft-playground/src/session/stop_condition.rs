@@ -8,7 +8,8 @@ use super::example::solved_before;
 #[derive(Debug)]
 pub(crate) enum StopCondition {
     Nothing,
-    Goal(Box<Judge>),
+    /// With the moment at which the goal will be met, if that is soon.
+    Goal(Box<Judge>, Option<Moment>),
     /// The wait has ended, but the page has not been notified yet.
     Over(Wait),
 }
@@ -24,12 +25,21 @@ pub enum Wait {
 
 impl StopCondition {
     pub(crate) fn is_waiting(&self) -> bool {
-        matches!(self, StopCondition::Goal(_))
+        matches!(self, StopCondition::Goal(..))
+    }
+
+    pub(crate) fn expected(&self) -> Option<Moment> {
+        let StopCondition::Goal(_, expected) = *self else {
+            return None;
+        };
+        expected
     }
 
     /// The first moment, up to time `us`, at which the goal is met.
     pub(crate) fn met_before(&mut self, recording: &Recording, us: u64) -> Option<Moment> {
-        let StopCondition::Goal(judge) = self else { return None };
+        let StopCondition::Goal(judge, _) = self else {
+            return None;
+        };
         solved_before(judge, recording, us)
     }
 

@@ -43,7 +43,7 @@ impl Session {
     /// Replaces this session with another, but keeps two preferences: the speed, and whether the user is quizzed.
     pub fn replace_with(&mut self, mut session: Session) {
         let playback = &mut session.bench.playhead.playback;
-        playback.set_slowdown(self.chosen_slowdown_milli());
+        playback.copy_speed(&self.bench.playhead.playback);
         session.questions = self.questions.carried_over();
         *self = session;
     }

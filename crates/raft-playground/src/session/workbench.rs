@@ -47,8 +47,6 @@ pub(crate) struct Workbench {
     pub(crate) undo_stack: UndoStack,
     pub(crate) first_steps: FirstSteps,
     pub(crate) scenes: SceneCache,
-    /// Whether playback slows down by itself for elections and writes, as it does on a first visit.
-    pub(crate) is_paced: bool,
 }
 
 /// What a step that violates a guarantee does to playback.
@@ -80,7 +78,6 @@ impl Workbench {
             undo_stack: UndoStack::default(),
             first_steps: FirstSteps::default(),
             scenes: SceneCache::default(),
-            is_paced: false,
         }
     }
 
@@ -95,7 +92,6 @@ impl Workbench {
     pub(crate) fn opening() -> Workbench {
         let mut bench = Workbench::replay(opening::recording());
         bench.playhead.wait_until(opening::start(bench.timeline()));
-        bench.is_paced = true;
         bench
     }
 
@@ -141,21 +137,6 @@ impl Workbench {
 
 /// Playing.
 impl Workbench {
-    /// Sets the slowdown factor, in thousandths: 1,000 is real time. Choosing a speed ends the first visit's pacing.
-    pub(crate) fn set_slowdown(&mut self, milli: u64) {
-        self.is_paced = false;
-        self.playhead.playback.set_slowdown(milli);
-    }
-
-    /// The slowdown that the first visit's pacing asks for at the cursor, if any.
-    pub(crate) fn paced_slowdown_milli(&self) -> Option<u64> {
-        if self.is_paced {
-            opening::slowdown_milli(self.timeline())
-        } else {
-            None
-        }
-    }
-
     /// Simulates one step. Returns whether a violation stops playback there.
     pub(crate) fn step(&mut self, on_violation: OnViolation) -> bool {
         self.playhead.step();
@@ -170,6 +151,7 @@ impl Workbench {
     pub(crate) fn step_forward(&mut self, on_violation: OnViolation) {
         self.playhead.announcer.set_last_action(LastAction::Stepped);
         self.playhead.pause();
+        self.playhead.cut();
         self.step(on_violation);
     }
 
@@ -180,7 +162,7 @@ impl Workbench {
             if must_stop {
                 self.playhead.pause();
                 // Playback stops short of `us`, so its leftover fraction of a microsecond no longer applies.
-                self.playhead.playback.drop_remainder();
+                self.playhead.cut();
                 return;
             }
         }
@@ -221,7 +203,7 @@ impl Workbench {
     pub(crate) fn record(&mut self, command: Command) {
         // Drop the opening's write if it is still to come. It would otherwise leave a branch that the user has never
         // seen.
-        if self.is_paced && self.timeline().moment() == self.timeline().end() {
+        if opening::is_untouched(self.timeline().recording()) && self.timeline().moment() == self.timeline().end() {
             self.playhead.forget_commands_to_come();
         }
 

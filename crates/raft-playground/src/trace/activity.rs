@@ -21,8 +21,7 @@ use super::logs::entry_label;
 use super::overview::{Note, NoteKind};
 use super::ring::{can_answer, electorate, leaders};
 
-/// An effect lasts for the run's duration divided by this number, which is three quarters of a second at the default
-/// speed.
+/// An effect lasts for the run's duration divided by this number.
 const EFFECTS_PER_RUN: u64 = 133;
 /// Effects are at most this long, so that they do not pile up in a long run that is played slowly.
 const EFFECT_US_MAX: u64 = 100_000;
@@ -174,7 +173,7 @@ fn has_copy(run: &PreparedRun, server: &Server, index: u64, entry: EntryId) -> b
 
 /// The effects of the latest events up to `state`, oldest first.
 fn recent_effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
-    let lasts_us = (run.end_us() / EFFECTS_PER_RUN).clamp(1, EFFECT_US_MAX);
+    let lasts_us = effect_us(run);
     let notes = &run.overview.notes;
     let end = notes.partition_point(|note| (note.event as usize) < state.position());
     let mut recent: Vec<Effect> = notes[end.saturating_sub(NOTES_MAX)..end]
@@ -188,6 +187,10 @@ fn recent_effects(run: &PreparedRun, state: &State) -> Vec<Effect> {
     let window_us = (ROUTINE_EFFECTS + 1) * lasts_us;
     recent.retain(|effect| latest_us.saturating_sub(effect.at_us) < window_us);
     calmed(&recent)
+}
+
+pub(super) fn effect_us(run: &PreparedRun) -> u64 {
+    (run.end_us() / EFFECTS_PER_RUN).clamp(1, EFFECT_US_MAX)
 }
 
 fn effect_of(run: &PreparedRun, note: &Note, lasts_us: u64) -> Option<Effect> {

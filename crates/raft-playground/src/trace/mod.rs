@@ -8,11 +8,10 @@
 //! A *scene* is what the page shows, as plain data. It has two halves: the ring of servers, and the panels beside it.
 //! Each is rebuilt only when it is dirty, so whatever changes the state or the selection must set `dirty`. During
 //! playback, the panels are rebuilt less often.
-//!
-//! Speed is given as a *slowdown* in thousandths: 1,000 is real time, and 25,000 is 25 times slower.
 
 mod activity;
 mod broken;
+mod cues;
 mod logs;
 mod messages;
 mod names;
@@ -31,16 +30,15 @@ use playground_model::{Action, Layers, Mark, Property, Role, Scene, Selection};
 use playground_text::Text;
 use raft_trace_check::{History, Skipped, State, Violation};
 
+use crate::director::{Brief, Footage};
 use crate::session::playback::Playback;
-use crate::session::{Moment, Notice, Player, Position, Recording, SLOWDOWN_MILLI_MAX, speed};
+use crate::session::{Moment, Notice, Player, Position, Recording};
 use logs::SharedLogs;
 use overview::{NoteKind, Overview};
 use scenes::Extent;
 
 pub use opening::Opening;
 
-/// A trace takes about this long to play, regardless of its length.
-const PLAYING_TIME_US: u64 = 100_000_000;
 /// A trace may play up to 1,000 times faster than real time.
 const FASTEST_SLOWDOWN_MILLI: u64 = 1;
 /// During playback, the parts beside the ring are updated at this interval.
@@ -70,6 +68,7 @@ pub struct Viewer {
     /// to, and the diagram still ends there.
     position_before_selection: Option<usize>,
     shows_sequence: bool,
+    watched_layers: Layers,
     logs: SharedLogs,
     last_scene: Rc<Scene>,
     /// Which parts of the last scene are out of date.
@@ -146,8 +145,8 @@ impl Viewer {
             skipped,
             state: State::default(),
             now_us: 0,
-            // `open_run` sets the actual speed.
-            playback: Playback::new(FASTEST_SLOWDOWN_MILLI, FASTEST_SLOWDOWN_MILLI),
+            watched_layers: Layers::DEFAULT,
+            playback: Playback::new(FASTEST_SLOWDOWN_MILLI),
             has_stepped: false,
             marked: None,
             selected: None,
@@ -165,11 +164,6 @@ impl Viewer {
     /// Pauses at a run's first failure, or else at its first activity.
     fn open_run(&mut self, run: usize) {
         let Some(opened) = self.runs.get(run) else { return };
-        let slowdown_milli =
-            (PLAYING_TIME_US * 1_000 / opened.end_us()).clamp(FASTEST_SLOWDOWN_MILLI, SLOWDOWN_MILLI_MAX);
-        // Round down to a slowdown that the keys can select. `faster` finds the next one below its argument.
-        self.playback.set_slowdown(speed::faster(slowdown_milli + 1));
-
         let position = opened.first_failure().unwrap_or_else(|| opened.first_activity());
         self.run_index = run;
         self.playback.pause();
@@ -190,7 +184,7 @@ impl Viewer {
         self.state = history.state(position);
         let last = position.checked_sub(1).and_then(|event| history.events().get(event));
         self.now_us = last.map_or(0, |event| event.at_us);
-        self.playback.drop_remainder();
+        self.playback.cut(position as u64);
     }
 
     /// Pauses at `position` after a single step, which will be announced.
@@ -268,7 +262,6 @@ fn shown_role(role: raft_trace_check::Role) -> Role {
 impl Player for Viewer {
     fn update(&mut self, action: Action) {
         let position = self.state.position();
-        let slowdown_milli = self.playback.slowdown_milli();
         // Once the user moves on from a selected message, the cursor no longer returns to where it was before.
         if action.moves_time() && !matches!(action, Action::SelectArrow { .. }) {
             self.position_before_selection = None;
@@ -278,9 +271,11 @@ impl Player for Viewer {
             Action::Pause => self.playback.pause(),
             Action::TogglePlay if self.playback.is_playing() => self.playback.pause(),
             Action::TogglePlay => self.play(),
-            Action::Slower => self.playback.set_slowdown(speed::slower(slowdown_milli)),
-            Action::Faster => self.playback.set_slowdown(speed::faster(slowdown_milli)),
-            Action::SetSlowdown { milli } => self.playback.set_slowdown(milli),
+            Action::Slower
+            | Action::Faster
+            | Action::SetSlowdown { .. }
+            | Action::SetPace { .. }
+            | Action::ToggleConstantSpeed => self.playback.change_speed(&action),
 
             Action::StepForward | Action::Forward => {
                 let end = self.current_run().history.events().len();
@@ -315,8 +310,18 @@ impl Player for Viewer {
             return;
         }
         self.panels_age_us += elapsed_us;
-        let us = self.playback.advance_us(elapsed_us, self.playback.slowdown_milli());
-        self.play_to(self.now_us + us);
+        if self.playback.is_paced() {
+            let brief = Brief {
+                layers: self.watched_layers,
+                stop_us: None,
+                thinking_speed: None,
+            };
+            let look_ahead =
+                |until_us| cues::look_ahead(&self.runs[self.run_index], &self.state, self.now_us, until_us);
+            self.playback.director.prepare(self.now_us, brief, look_ahead);
+        }
+        let us = self.playback.advance(self.now_us, elapsed_us);
+        self.play_to(us);
     }
 
     fn show_sequence(&mut self, is_shown: bool) -> bool {
@@ -383,9 +388,12 @@ impl Player for Viewer {
         self.dirty = Dirty::ALL;
     }
 
-    fn next_event_us(&self) -> Option<u64> {
-        let next = self.current_run().history.events().get(self.state.position());
-        next.map(|event| event.at_us)
+    fn look_ahead(&self, until_us: u64) -> Footage {
+        cues::look_ahead(self.current_run(), &self.state, self.now_us, Some(until_us))
+    }
+
+    fn watch(&mut self, layers: Layers) {
+        self.watched_layers = layers;
     }
 }
 

@@ -43,6 +43,9 @@ impl Viewer {
         let last = self.last_scene.clone();
         let mut scene = self.rebuild_ring(&last);
         self.dirty.ring = false;
+        if extent == Extent::RingAndPanels || scene.has_live_logs() {
+            scene.logs = shared(&last.logs, self.logs.rows(&self.runs[self.run_index], &self.state));
+        }
         if extent == Extent::RingAndPanels {
             self.dirty.panels = false;
             self.panels_age_us = 0;
@@ -79,7 +82,7 @@ impl Viewer {
     }
 
     /// Replaces the panels of `scene`, and shares the unchanged ones with `last`.
-    fn rebuild_panels(&mut self, scene: Scene, last: &Scene) -> Scene {
+    fn rebuild_panels(&self, scene: Scene, last: &Scene) -> Scene {
         let run = &self.runs[self.run_index];
 
         // The diagram starts at the beginning. Selecting an arrow moves the cursor back, but must not shorten it.
@@ -91,7 +94,6 @@ impl Viewer {
 
         let (story, story_before) = story(run, self.state.position());
         Scene {
-            logs: shared(&last.logs, self.logs.rows(run, &self.state)),
             story: shared(&last.story, story),
             story_before,
             properties: run.properties.clone(),
@@ -101,6 +103,7 @@ impl Viewer {
             selection: self.selected.map_or(Selection::Nothing, Selection::Event),
             sequence: shared_rc(last.sequence.as_ref(), sequence),
             slowdown_milli: self.playback.slowdown_milli(),
+            is_paced: self.playback.is_paced(),
             span_us: run.end_us(),
             trace: Some(self.trace_handle()),
             ..scene

@@ -137,7 +137,7 @@ fn waiting_after_a_useless_move_hints_to_try_more() {
     assert_eq!(hint(&mut session), Some(Hint::TryMore));
 }
 
-/// Cuts every pair of links. If the two links share a server, about eight seconds of playback solve the puzzle.
+/// Cuts every pair of links. If the two links share a server, at most 15 seconds of playback solve the puzzle.
 /// Otherwise the page reports a dead end at once.
 #[test]
 fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
@@ -153,7 +153,7 @@ fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
             assert_eq!(hint(&mut session) != Some(Hint::DeadEnd), share_a_server);
             if share_a_server {
                 session.update(Action::Play);
-                (0..8_100_000 / FRAME_US).for_each(|_| session.tick(FRAME_US));
+                (0..15_000_000 / FRAME_US).for_each(|_| session.tick(FRAME_US));
                 assert_eq!(attempt(&mut session).outcome, AttemptResult::Solved { moves: 2 });
             } else {
                 session.update(Action::Undo);

@@ -43,6 +43,7 @@ fn rewinding_restores_the_scene() {
     session.update(Action::Pause);
     let paused = |scene: &Scene| Scene {
         playing: false,
+        subtitle: None,
         ..state_at_cursor(scene)
     };
 
@@ -112,6 +113,7 @@ fn fractions_of_a_microsecond_add_up_at_the_slowest_speed() {
 #[test]
 fn the_speed_has_its_stops_and_its_limits() {
     let mut session = Session::new(5);
+    session.update(Action::ToggleConstantSpeed);
     let mut speeds = vec![session.scene().slowdown_milli];
     for _ in 0..20 {
         session.update(Action::Slower);

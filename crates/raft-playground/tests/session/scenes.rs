@@ -13,12 +13,13 @@ use crate::controls::Controls;
 #[test]
 fn a_scene_is_the_same_until_something_changes() {
     let mut session = Session::new(7);
+    session.update(Action::ToggleConstantSpeed);
     session.update(Action::Play);
     let scene = session.scene();
     assert!(Rc::ptr_eq(&scene, &session.scene()));
     let before = session.now_us();
 
-    // At the default speed, the cluster's time runs 25 times slower than real time.
+    // At the default constant speed, the cluster's time runs 25 times slower than real time.
     session.tick(1_000);
     assert_eq!(session.now_us(), before + 40, "time has passed");
     assert!(Rc::ptr_eq(&scene, &session.scene()), "nothing has happened");

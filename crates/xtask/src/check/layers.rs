@@ -10,7 +10,10 @@ use crate::process;
 
 /// A crate, and its modules from the lowest layer up.
 const CRATES: &[(&str, &[&str])] = &[
-    ("crates/raft-playground/src", &["session", "lesson", "trace", "clip"]),
+    (
+        "crates/raft-playground/src",
+        &["director", "session", "lesson", "trace", "clip"],
+    ),
     (
         "web/src",
         &["ui", "menus", "ring", "logs", "time", "guide", "page", "app", "element"],

@@ -14,7 +14,7 @@ use raft_playground::model::example::{Example, TOUR};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use super::{Props, button};
+use super::{Props, button, replay_button};
 use crate::ui::lesson_intent::LessonIntent;
 
 /// The forward and back buttons. At the last stop, the way forward leads to the lesson's next moment or another
@@ -49,6 +49,7 @@ pub(super) fn view(props: &Props) -> Html {
             if reached > 1 {
                 { button(None, &words::back(), Action::GoToStop(reached - 2), ui) }
             }
+            { replay_button(open, ui) }
             if let Some(example) = without_rule(props) {
                 { button(None, &words::same_without_rule(), open_example(example), ui) }
             }

@@ -8,6 +8,7 @@ use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::practice::{Attempt, Practice};
 use raft_playground::model::{LogRow, PartSet, Role, Scene, ServerView};
+use raft_playground::view::narration;
 
 use super::Page;
 use crate::guide::{example, figure, first_steps, puzzle, story, tabs};
@@ -53,7 +54,13 @@ pub(crate) fn example_or_puzzle(page: &Page) -> Option<Part> {
 }
 
 fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
+    let subtitle = if open.has_left {
+        Some(narration(page.scene, page.appearance.layers).main.text(page.ui.locale))
+    } else {
+        super::subtitle(page)
+    };
     let props = example::Props {
+        subtitle,
         open,
         percents: practice.goals,
         guess: practice.guess,

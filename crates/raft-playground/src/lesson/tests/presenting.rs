@@ -203,8 +203,7 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
 
     // Save the visit, including the newcomer's checklist of first steps, and read it back.
     let first_steps_done = [false, true, true, false];
-    let is_paced = false;
-    class.session.restore_first_steps(first_steps_done, is_paced);
+    class.session.restore_first_steps(first_steps_done);
     let scene = class.session.scene();
     let visit = Visit {
         progress: class.progress.clone(),

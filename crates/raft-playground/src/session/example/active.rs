@@ -25,16 +25,11 @@ use raft_core::Instant;
 use raft_sim::{Config, Moment, Recording, Timeline};
 
 use super::task::Task;
-use super::tour;
 use crate::session::config::{ClosedExample, current_config};
-use crate::session::speed::SLOWDOWN_MILLI_DEFAULT;
 use crate::session::workbench::Workbench;
 
 /// How much cluster time is shown before the first stop.
 const LEAD_IN_US: u64 = 150_000;
-/// How long the run to the next stop takes, in real time.
-const RUN_US_MIN: u64 = 1_200_000;
-const RUN_US_MAX: u64 = 2_500_000;
 
 #[derive(Debug)]
 pub(crate) struct ActiveExample {
@@ -46,35 +41,14 @@ pub(crate) struct ActiveExample {
     config_before: Config,
     /// The number of stops that have been reached. This is also the step on screen, and the index of the next stop.
     reached: usize,
-    run: RunToStop,
-    speed: Speed,
+    /// Whether playback is on its way to the next stop.
+    is_running: bool,
     /// The tour step or the puzzle attempt that the user is working on.
     task: Option<Task>,
     /// Whether the user has chosen to continue without the captions.
     is_unguided: bool,
     guess: Option<Guess>,
     answer: Option<Answer>,
-}
-
-/// Whether playback is running to the next stop.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum RunToStop {
-    Stopped,
-    /// After Play.
-    AtUsersSpeed,
-    /// After Next, at a speed that gets there in a few seconds.
-    At {
-        slowdown_milli: u64,
-    },
-}
-
-/// Who decides the speed while the example is open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Speed {
-    /// The example does, if a speed suits its tour step or its puzzle.
-    Suggested { slowdown_milli: Option<u64> },
-    /// The user has set a speed, which overrides any suggestion.
-    Chosen,
 }
 
 /// The user's latest choice at a caption that asks a question.
@@ -103,7 +77,6 @@ impl ActiveExample {
     ) -> ActiveExample {
         // A link may name a step that the example does not have.
         let stop = stop.min(example.stops.len().saturating_sub(1));
-        let first_us = example.stops.first().map_or(0, |stop| stop.us);
         let kind = if example.puzzle().is_some() {
             ExampleKind::Puzzle
         } else if example.has_goals() {
@@ -117,11 +90,7 @@ impl ActiveExample {
             recording: bench.timeline().recording().clone(),
             config_before,
             reached: 0,
-            run: RunToStop::Stopped,
-            speed: match bench.playhead.playback.slowdown_milli() {
-                SLOWDOWN_MILLI_DEFAULT => Speed::Suggested { slowdown_milli: None },
-                _ => Speed::Chosen,
-            },
+            is_running: false,
             task: None,
             is_unguided: false,
             guess: None,
@@ -129,8 +98,7 @@ impl ActiveExample {
         };
 
         if stop == 0 && open.kind != ExampleKind::Puzzle {
-            let start_us = first_us.saturating_sub(LEAD_IN_US).max(open.example.start_us);
-            bench.playhead.skip_to_time(Instant(start_us));
+            open.rewind_to_lead_in(bench);
             open.run_to_next_stop(bench);
         } else {
             open.go_to_stop(stop, bench);
@@ -185,10 +153,6 @@ impl ActiveExample {
         self.example.puzzle().is_some_and(|puzzle| !puzzle.has_solution)
     }
 
-    fn is_running(&self) -> bool {
-        self.run != RunToStop::Stopped
-    }
-
     /// The stop whose caption is shown.
     fn shown_stop(&self) -> Option<&Stop> {
         self.example.stops.get(self.reached.checked_sub(1)?)
@@ -225,29 +189,42 @@ impl ActiveExample {
         }
         let Some(next) = self.next_stop_moment() else { return };
         let distance_us = next.at.0.saturating_sub(bench.playhead.now_us());
-        if self.is_running() || self.has_left(bench.timeline()) || distance_us == 0 {
+        if self.is_running || self.has_left(bench.timeline()) || distance_us == 0 {
             return self.go_to_stop(self.reached, bench);
         }
 
-        let slowdown_milli = self.slowdown_milli_for_run(distance_us, bench.playhead.playback.slowdown_milli());
-        self.run = RunToStop::At { slowdown_milli };
+        self.is_running = true;
         self.task = None;
-        let playback = &mut bench.playhead.playback;
-        playback.drop_remainder();
-        playback.play();
+        bench.playhead.play();
     }
 
-    /// The speed for a run across `distance_us` of cluster time, which must not be 0.
-    fn slowdown_milli_for_run(&self, distance_us: u64, usual_milli: u64) -> u64 {
-        // Real time is cluster time times the slowdown. Limit the run's real time, then solve for the slowdown.
-        let real_us = (distance_us * usual_milli / 1_000).clamp(RUN_US_MIN, RUN_US_MAX);
-        if self.kind == ExampleKind::Tour
-            && let Some(suggested) = self.suggested_slowdown_milli()
-        {
-            suggested
-        } else {
-            (real_us * 1_000 / distance_us).max(1)
+    /// Plays the way to the stop on screen again, or starts the current run again.
+    pub(crate) fn replay_step(&mut self, bench: &mut Workbench) {
+        if self.attempt().is_some() {
+            return;
         }
+        let is_under_way = self.is_running
+            || self
+                .shown_stop()
+                .is_some_and(|stop| stop.moment() < bench.timeline().moment());
+        let stop = if is_under_way && self.has_next_stop(bench.timeline()) {
+            self.reached
+        } else {
+            self.reached.saturating_sub(1)
+        };
+        self.show_stop(stop.saturating_sub(1), bench);
+        if stop == 0 {
+            self.rewind_to_lead_in(bench);
+        }
+        self.run_to_next_stop(bench);
+    }
+
+    fn rewind_to_lead_in(&mut self, bench: &mut Workbench) {
+        let first_us = self.example.stops.first().map_or(0, |stop| stop.us);
+        bench
+            .playhead
+            .skip_to_time(Instant(first_us.saturating_sub(LEAD_IN_US).max(self.example.start_us)));
+        self.set_reached(0);
     }
 
     pub(crate) fn go_to_previous_stop(&mut self, bench: &mut Workbench) {
@@ -282,7 +259,7 @@ impl ActiveExample {
             bench.playhead.forget_commands_to_come();
         }
         if self.kind != ExampleKind::Tour && self.has_next_stop(bench.timeline()) {
-            self.run = RunToStop::AtUsersSpeed;
+            self.is_running = true;
         }
     }
 
@@ -290,18 +267,14 @@ impl ActiveExample {
     pub(crate) fn leave(&mut self, bench: &mut Workbench) {
         if !self.has_task() {
             self.is_unguided = true;
-            self.run = RunToStop::Stopped;
+            self.is_running = false;
             bench.playhead.play();
         }
     }
 
     /// Where playback will pause.
     pub(crate) fn run_target(&self) -> Option<Moment> {
-        if self.is_running() {
-            self.next_stop_moment()
-        } else {
-            None
-        }
+        if self.is_running { self.next_stop_moment() } else { None }
     }
 
     /// Called when playback reaches the next stop, or the user completes a tour step.
@@ -321,7 +294,7 @@ impl ActiveExample {
         }
         // A history that has diverged does not contain the next stop.
         if !bench.playhead.is_playing() || self.has_diverged(timeline) {
-            self.run = RunToStop::Stopped;
+            self.is_running = false;
         }
         self.check_goals(bench);
     }
@@ -345,44 +318,13 @@ impl ActiveExample {
     /// Ends the run and the task, with `reached` stops passed.
     fn set_reached(&mut self, reached: usize) {
         self.reached = reached;
-        self.run = RunToStop::Stopped;
+        self.is_running = false;
         self.task = None;
-        if self.kind == ExampleKind::Tour {
-            self.suggest_speed(tour::slowdown_milli(&self.example, reached));
-        }
     }
 
     fn stops_until(&self, moment: Moment) -> &[Stop] {
         let stops = &self.example.stops;
         &stops[..stops.iter().take_while(|stop| stop.moment() <= moment).count()]
-    }
-}
-
-/// The speed.
-impl ActiveExample {
-    pub(crate) fn suggested_slowdown_milli(&self) -> Option<u64> {
-        match self.speed {
-            Speed::Suggested { slowdown_milli } => slowdown_milli,
-            Speed::Chosen => None,
-        }
-    }
-
-    /// The speed of the run to the next stop, after Next.
-    pub(crate) fn run_slowdown_milli(&self) -> Option<u64> {
-        match self.run {
-            RunToStop::At { slowdown_milli } => Some(slowdown_milli),
-            RunToStop::Stopped | RunToStop::AtUsersSpeed => None,
-        }
-    }
-
-    pub(crate) fn use_chosen_speed(&mut self) {
-        self.speed = Speed::Chosen;
-    }
-
-    fn suggest_speed(&mut self, slowdown_milli: Option<u64>) {
-        if self.speed != Speed::Chosen {
-            self.speed = Speed::Suggested { slowdown_milli };
-        }
     }
 }
 

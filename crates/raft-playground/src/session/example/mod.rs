@@ -17,7 +17,7 @@ use raft_sim::{Config, Timeline};
 use super::config::{ClosedExample, current_config};
 pub(crate) use active::ActiveExample;
 pub(crate) use goals::solved_before;
-use puzzle::PuzzleAttempt;
+pub(crate) use puzzle::PuzzleAttempt;
 pub use puzzle::{Solution, check_solution};
 pub use tour::TOUR_STEPS;
 

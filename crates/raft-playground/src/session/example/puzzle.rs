@@ -26,12 +26,9 @@ use super::goals::Goals;
 use super::limits::Limits;
 use crate::session::playhead::Playhead;
 use crate::session::sharing::link_problem;
-use crate::session::speed;
 
-/// A puzzle runs fast enough for its solution to take at most this much real time, unless the user has chosen a speed.
-const SOLUTION_US_MAX: u64 = 15_000_000;
-/// The slowdown, in thousandths, at which cluster time passes as fast as real time.
-const REAL_TIME_MILLI: u64 = 1_000;
+/// The waits of a puzzle's solution add up to about this much real time.
+const SOLUTION_SECONDS: f64 = 15.0;
 /// Homework comes without a solution, so this duration is assumed: enough for an election or two.
 const UNKNOWN_SOLUTION_US: u64 = 600_000;
 /// How much longer than the known solution the page waits before it suggests another move.
@@ -104,17 +101,9 @@ impl PuzzleAttempt {
         })
     }
 
-    /// The slowest speed, from the default down to real time, at which the solution does not take too long.
-    pub(super) fn suggested_slowdown_milli(&self) -> u64 {
-        let mut milli = speed::SLOWDOWN_MILLI_DEFAULT;
-        while milli > REAL_TIME_MILLI {
-            let real_us = self.example_duration_us * milli / 1_000;
-            if real_us <= SOLUTION_US_MAX {
-                return milli;
-            }
-            milli = speed::faster(milli);
-        }
-        REAL_TIME_MILLI
+    /// The cluster time per second that leaves the user time to act: from 25 times slower than real time to real time.
+    pub(crate) fn thinking_speed(&self) -> f64 {
+        (self.example_duration_us as f64 / SOLUTION_SECONDS).clamp(1e6 / 25.0, 1e6)
     }
 
     pub(crate) fn limits<'a>(&'a self, timeline: &'a Timeline) -> Limits<'a> {
@@ -211,26 +200,25 @@ impl PuzzleAttempt {
         }
     }
 
-    /// The slowdown with which to fast-forward if the goals will be met after a long wait. `None` means that playback
-    /// keeps its usual slowdown.
-    pub(crate) fn skipping_slowdown_milli(&self, now: Moment, usual_milli: u64) -> Option<u64> {
-        self.valid_forecast(now)?.skipping_slowdown_milli(now, usual_milli)
+    /// When the moves so far will solve the puzzle.
+    pub(crate) fn solved_at(&self, now: Moment) -> Option<Moment> {
+        self.valid_forecast(now)?.solved_at()
     }
 
     /// What the user should do next.
-    pub(super) fn hint(&self, playhead: &Playhead, usual_milli: u64) -> Option<Hint> {
+    pub(super) fn hint(&self, playhead: &Playhead) -> Option<Hint> {
         let now = playhead.timeline().moment();
         let forecast = self.valid_forecast(now);
         if !self.is_under_way() {
             None
         } else if forecast.is_some_and(Forecast::is_dead_end) {
             Some(Hint::DeadEnd)
-        } else if self.has_waited_enough(playhead) && !forecast.is_some_and(Forecast::is_solved) {
+        } else if self.has_waited_enough(playhead) && self.solved_at(now).is_none() {
             Some(Hint::TryMore)
         } else if !playhead.is_playing() {
             Some(Hint::Play)
         } else {
-            self.skipping_slowdown_milli(now, usual_milli).map(|_| Hint::Skipping)
+            None
         }
     }
 

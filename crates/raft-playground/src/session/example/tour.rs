@@ -19,12 +19,6 @@ use crate::session::requests::commands_before_cursor;
 /// retries only after 20 s, so the tour suggests a new write instead.
 const ANSWER_WAIT_US_MAX: u64 = 1_000_000;
 
-/// The steps of the first election and the first write, counted from 1.
-const ELECTION_STEP: usize = 2;
-const WRITE_STEP: usize = 3;
-/// The slowdown in those steps, in thousandths: 100 times slower than real time.
-const WATCHING_SLOWDOWN_MILLI: u64 = 100_000;
-
 pub(super) struct TourStep {
     /// What the user has to do before playback can complete the step, if anything.
     required_action: fn(&TourState) -> Option<Hint>,
@@ -82,11 +76,6 @@ const STEPS: &[TourStep] = &[
         subject: None,
     },
 ];
-
-/// The first election and the first write run slowly enough to follow each message.
-pub(super) fn slowdown_milli(example: &Example, step: usize) -> Option<u64> {
-    (&*example.id == TOUR && matches!(step, ELECTION_STEP | WRITE_STEP)).then_some(WATCHING_SLOWDOWN_MILLI)
-}
 
 /// Whether an action would spoil the tour: a client that finds no leader retries only much later.
 pub(super) fn is_too_early_for(action: &Action, world: &World) -> bool {

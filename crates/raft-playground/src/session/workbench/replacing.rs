@@ -24,7 +24,7 @@ impl Workbench {
     pub(crate) fn restart(&mut self, config: Config, seed: u64) {
         let old = self.start_over(config, seed);
         self.playhead.playback = old.playhead.playback.clone();
-        self.playhead.playback.drop_remainder();
+        self.playhead.cut();
         if let Some(server) = old.selected.marked() {
             self.selected.mark(server, self.playhead.world());
         }
@@ -40,9 +40,7 @@ impl Workbench {
         let recording = timeline.recording();
         let old = self.start_over(recording.config.clone(), recording.seed);
         self.replace_timeline(timeline);
-        self.playhead
-            .playback
-            .set_slowdown(old.playhead.playback.slowdown_milli());
+        self.playhead.playback.copy_speed(&old.playhead.playback);
         self.undo_stack
             .replace_used_cluster(old.playhead.into_timeline(), old.first_steps);
     }

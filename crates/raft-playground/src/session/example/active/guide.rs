@@ -23,7 +23,7 @@ impl ActiveExample {
             .shown_stop()
             .and_then(Stop::choices)
             .is_some_and(|(choices, _)| choice < choices.len());
-        if is_offered && !self.is_running() && !self.has_left(bench.timeline()) {
+        if is_offered && !self.is_running && !self.has_left(bench.timeline()) {
             let step = self.reached;
             self.guess = Some(Guess { step, choice });
             self.run_to_next_stop(bench);
@@ -50,7 +50,7 @@ impl ActiveExample {
             address,
             answer: self.shown_answer(),
             reached: self.reached,
-            is_running: self.is_running(),
+            is_running: self.is_running,
             // Changing the cluster is part of the tour, so it never counts as leaving.
             has_left: self.kind != ExampleKind::Tour && !self.owns_cluster(timeline),
             kind: self.kind,
@@ -63,11 +63,8 @@ impl ActiveExample {
 
     /// What the user should do next, in a puzzle or in the tour.
     fn hint(&self, playhead: &Playhead, wrote_too_early: bool) -> Option<Hint> {
-        let usual_slowdown_milli = self
-            .suggested_slowdown_milli()
-            .unwrap_or(playhead.playback.slowdown_milli());
         match self.attempt() {
-            Some(attempt) => attempt.hint(playhead, usual_slowdown_milli),
+            Some(attempt) => attempt.hint(playhead),
             None => self.tour_step().map(|step| step.hint(playhead, wrote_too_early)),
         }
     }
@@ -100,7 +97,7 @@ impl ActiveExample {
     /// A guess is shown on the way to the caption that answers it, and at that caption.
     fn shown_guess(&self) -> Option<usize> {
         let Guess { step, choice } = self.guess?;
-        let is_on_the_way = step == self.reached && self.is_running();
+        let is_on_the_way = step == self.reached && self.is_running;
         let is_at_answer = step + 1 == self.reached;
         (is_on_the_way || is_at_answer).then_some(choice)
     }

@@ -42,7 +42,7 @@ impl ActiveExample {
 
     /// Whether a tour, built in or custom, is waiting for the user.
     pub(crate) fn is_at_tour_step(&self) -> bool {
-        self.kind == ExampleKind::Tour && !self.is_running()
+        self.kind == ExampleKind::Tour && !self.is_running
     }
 
     /// Whether the action is a client request that would stall the built-in tour, because no leader is elected yet.
@@ -99,7 +99,6 @@ impl ActiveExample {
             return;
         };
         attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
-        self.suggest_speed(Some(attempt.suggested_slowdown_milli()));
         let initial_recording = attempt.goals.judge.start().clone();
         bench.show_without_undo(initial_recording, attempt.goals.begin);
         self.set_reached(1);

@@ -6,7 +6,7 @@ use playground_model::library::Library;
 use playground_model::network::Preset;
 use playground_model::{Action, Role};
 use playground_text::Lang;
-use playground_view::{self, library};
+use playground_view::library;
 use raft_sim::Command;
 
 use super::*;
@@ -15,8 +15,6 @@ use crate::session::Session;
 const FRAME_US: u64 = 16_667;
 /// More frames than playback ever needs to reach the next stop.
 const FRAMES_MAX: u64 = 2_000;
-/// The limit, in real time, for the parts of the tour that run slowly enough to follow each message.
-const SLOW_RUN_US_MAX: u64 = 15_000_000;
 
 fn open(library: &Library, id: &str, stop: usize) -> Session {
     let mut session = Session::new(1);
@@ -25,12 +23,12 @@ fn open(library: &Library, id: &str, stop: usize) -> Session {
     session
 }
 
-/// Ticks frames until playback pauses. Returns how long that took, in real time.
-fn play_until_paused(session: &mut Session) -> u64 {
-    for frame in 0..FRAMES_MAX {
+/// Ticks frames until playback pauses.
+fn play_until_paused(session: &mut Session) {
+    for _ in 0..FRAMES_MAX {
         session.tick(FRAME_US);
         if !session.is_playing() {
-            return frame * FRAME_US;
+            return;
         }
     }
     panic!("playback never pauses: {:?}", example_on_screen(session).reached)
@@ -73,10 +71,7 @@ fn time_runs_from_caption_to_caption_and_stops_there() {
         let mut session = open(&library, id, 0);
         for (index, stop) in example.stops.iter().enumerate() {
             if session.is_playing() {
-                let took = play_until_paused(&mut session);
-                let is_slow = tour::slowdown_milli(example, index).is_some();
-                let us_max = if is_slow { SLOW_RUN_US_MAX } else { RUN_US_MAX };
-                assert!(took <= us_max + 2 * FRAME_US, "{id}: {took} us to stop {index}");
+                play_until_paused(&mut session);
             }
             assert_eq!(session.timeline().moment(), stop.moment(), "{id}, stop {index}");
             let shown = example_on_screen(&mut session);

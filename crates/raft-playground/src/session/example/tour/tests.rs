@@ -48,26 +48,12 @@ fn follow_guide(session: &mut Session, until: usize) {
             }
             Hint::CutLeaderOff => Action::Partition(Preset::LeaderInMinority),
             Hint::Heal => Action::Do(Command::HealAll),
-            Hint::TryMore | Hint::DeadEnd | Hint::Skipping => panic!("only a puzzle can fail"),
+            Hint::TryMore | Hint::DeadEnd => panic!("only a puzzle can fail"),
         };
         session.update(action);
     }
     let hint = session.scene().example.clone().unwrap().hint;
     panic!("step {until} is not reached: {hint:?}");
-}
-
-#[test]
-fn elections_and_replication_play_slowly_enough_to_watch() {
-    let mut session = start_tour(&library(Lang::En).find(TOUR).unwrap());
-    for step in [ELECTION_STEP, WRITE_STEP] {
-        follow_guide(&mut session, step);
-        let from_us = session.now_us();
-        let slowdown = session.scene().slowdown_milli / 1_000;
-        follow_guide(&mut session, step + 1);
-        let real_us = (session.now_us() - from_us) * slowdown;
-        assert!((3_000_000..15_000_000).contains(&real_us), "step {step}: {real_us}");
-    }
-    assert_eq!(session.scene().slowdown_milli, crate::session::SLOWDOWN_MILLI_DEFAULT);
 }
 
 /// At each step, the user first takes a detour. The hints must still lead to the end of the tour.

@@ -1,0 +1,89 @@
+//! What there is to see in a stretch of a history, whether it is simulated or a trace.
+
+use playground_model::{Actor, Layers, MessageKind, StoryKind};
+
+/// The cues of a stretch, and the time scales of its cluster.
+#[derive(Clone, Debug)]
+pub struct Footage {
+    /// Sorted by their start.
+    pub cues: Vec<Cue>,
+    /// How far the search got. In a busy cluster, that can be less than was asked for.
+    pub end_us: u64,
+    /// For how long an event's marks are fresh. This is about one message's flight.
+    pub glance_us: u64,
+    /// The cluster time per second at which a quiet cluster plays.
+    pub calm_speed: f64,
+}
+
+/// Something to see. An event starts and ends at the same time.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Cue {
+    pub from_us: u64,
+    pub to_us: u64,
+    pub sight: Sight,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Sight {
+    /// A message in flight. Heartbeats, their replies and retries bring news only if their arrival changes something.
+    Message {
+        kind: MessageKind,
+        has_news: bool,
+        is_lost: bool,
+    },
+    DiskWrite,
+    /// An event that has a line in the story.
+    Event(StoryKind, Actor),
+}
+
+impl Cue {
+    pub(crate) fn event(at_us: u64, kind: StoryKind, who: Actor) -> Cue {
+        Cue {
+            from_us: at_us,
+            to_us: at_us,
+            sight: Sight::Event(kind, who),
+        }
+    }
+
+    pub(crate) fn has_news(&self) -> bool {
+        !matches!(self.sight, Sight::Message { has_news: false, .. })
+    }
+
+    /// Whether this is an event that takes over the subtitle.
+    pub(super) fn is_headline(&self) -> bool {
+        matches!(self.sight, Sight::Event(kind, _) if kind.is_news())
+    }
+
+    pub(super) fn is_visible(&self, layers: Layers) -> bool {
+        match self.sight {
+            Sight::Message { kind, .. } => layers.has(kind.layer()),
+            Sight::DiskWrite => layers.has(Layers::DETAILS) || layers.has(Layers::DISKS),
+            Sight::Event(_, who) => layers.shows_actor(who),
+        }
+    }
+}
+
+impl Footage {
+    /// The news that is on screen between two times.
+    pub(crate) fn between(&self, from_us: u64, to_us: u64) -> Footage {
+        let cues = self
+            .cues
+            .iter()
+            .filter(|cue| cue.has_news() && from_us <= cue.to_us && cue.from_us <= to_us);
+        Footage {
+            cues: cues.copied().collect(),
+            end_us: to_us,
+            ..*self
+        }
+    }
+
+    /// When the cluster has settled: a glance into the first gap in the news, from `us` on, that exceeds `quiet_us`.
+    pub(crate) fn settles_at(&self, mut us: u64, quiet_us: u64) -> u64 {
+        for cue in self.cues.iter().filter(|cue| cue.has_news()) {
+            if cue.from_us <= us + quiet_us {
+                us = us.max(cue.to_us);
+            }
+        }
+        us + self.glance_us
+    }
+}

@@ -1,0 +1,254 @@
+//! Tests the pace and the subtitles as a reader sees them. With `--nocapture`, the first test prints its timings.
+
+mod viewer;
+
+use std::collections::HashSet;
+use std::mem::discriminant;
+
+use playground_text::Lang;
+use raft_playground::model::{Layers, MessageKind, Role};
+use raft_playground::session::{Action, Command, Player, Session};
+use raft_playground::view::{DrawReason, DrawScheduler, library};
+
+use crate::controls::Controls;
+use viewer::{Viewing, watch};
+
+fn at_stop(id: &str, stop: usize) -> Session {
+    let mut session = Session::new(1);
+    let example = library(Lang::En).find(id).unwrap();
+    session.update(Action::OpenExample { example, stop });
+    session.update(Action::GoToStop(stop));
+    session
+}
+
+fn watch_after(session: &mut Session, action: Action) -> Viewing {
+    session.update(action);
+    watch(session, |_, _| false)
+}
+
+fn quiet_cluster(seed: u64) -> Session {
+    let mut session = Session::new(seed);
+    session.seek_to_us(2_000_000 + seed * 7_000);
+    session.update(Action::Play);
+    session
+}
+
+fn percentile(values: &[f64], percent: usize) -> f64 {
+    let mut values = values.to_vec();
+    values.sort_by(f64::total_cmp);
+    values[(values.len() - 1) * percent / 100]
+}
+
+/// What is wrong with any film, however much it repeats itself.
+fn faults(viewing: &Viewing) -> Vec<String> {
+    let mut faults = Vec::new();
+    if viewing.jerk > 1.6 {
+        faults.push(format!("the speed jumps {:.1} times", viewing.jerk));
+    }
+    let replaced = viewing.subtitles.iter().rev().skip(1);
+    faults.extend(
+        replaced
+            .filter(|(_, seconds)| *seconds < 1.0)
+            .map(|line| format!("unreadable: {line:?}")),
+    );
+    // A step that is too full for its time has to hurry even what is new.
+    let flight_min = if viewing.seconds < 10.0 { 0.45 } else { 0.25 };
+    let mut seen: HashSet<_> = viewing.begun.iter().map(discriminant).collect();
+    for &(kind, seconds) in &viewing.flights {
+        if seen.insert(discriminant(&kind)) && seconds < flight_min {
+            faults.push(format!("the first {kind:?} takes {seconds:.2} s"));
+        }
+    }
+    faults
+}
+
+#[test]
+fn every_step_of_every_example_can_be_followed() {
+    let chapters = library(Lang::En)
+        .chapters
+        .into_iter()
+        .filter(|chapter| !chapter.is_course);
+    let examples = chapters.flat_map(|chapter| chapter.examples);
+    let mut problems = Vec::new();
+    let mut steps = Vec::new();
+    let mut flights = Vec::new();
+    for example in examples
+        .flat_map(|example| [example.with_rule.clone(), Some(example)])
+        .flatten()
+    {
+        let mut session = Session::new(1);
+        session.update(Action::OpenExample {
+            example: example.clone(),
+            stop: 0,
+        });
+        for (step, stop) in (1..).zip(&example.stops) {
+            let viewing = watch(&mut session, |_, _| false);
+            assert_eq!(session.timeline().moment(), stop.moment(), "{} {step}", example.id);
+            let mut faults = faults(&viewing);
+            if viewing.seconds > 15.0 || viewing.longest_wait > 3.5 {
+                faults.push(format!(
+                    "takes {:.1} s, waits {:.1} s",
+                    viewing.seconds, viewing.longest_wait
+                ));
+            }
+            problems.extend(faults.iter().map(|fault| format!("{} {step}: {fault}", example.id)));
+            steps.extend((viewing.seconds > 0.0).then_some(viewing.seconds));
+            let seconds: Vec<f64> = viewing.flights.iter().map(|&(_, seconds)| seconds).collect();
+            flights.extend((!seconds.is_empty()).then(|| percentile(&seconds, 50)));
+            session.update(Action::NextStop);
+        }
+    }
+    let usual = steps.iter().filter(|seconds| (2.0..=8.0).contains(*seconds)).count();
+    println!("{usual} of {} steps take 2 to 8 s", steps.len());
+    for (name, values) in [("a step", &steps), ("a step's median flight", &flights)] {
+        let seconds = [10, 50, 90, 100].map(|percent| percentile(values, percent));
+        println!("{name}, at the 10th, 50th, 90th and 100th percentile: {seconds:.2?}");
+    }
+    assert!(problems.is_empty(), "{problems:#?}");
+    assert!(2 * usual > steps.len());
+    assert!((0.6..0.9).contains(&percentile(&flights, 50)));
+}
+
+#[test]
+fn a_crashed_leader_is_replaced_after_a_short_wait_and_in_plain_sight() {
+    for seed in 0..20 {
+        let mut session = quiet_cluster(seed);
+        let server = session.scene().leader.unwrap();
+        session.update(Action::Toggle { server });
+        let wait = watch(&mut session, |scene, _| {
+            scene.servers.iter().any(|server| server.role == Role::Candidate)
+        });
+        assert!((1.2..3.0).contains(&wait.seconds), "{seed}: {wait:?}");
+        assert_eq!(wait.subtitles[0].0, format!("S{server} crashed."));
+        let election = watch(&mut session, |scene, _| scene.leader.is_some());
+        assert!(election.flights.len() >= 2);
+        assert!(
+            election
+                .flights
+                .iter()
+                .all(|(_, seconds)| (0.55..1.4).contains(seconds)),
+            "{seed}: {election:?}"
+        );
+    }
+}
+
+#[test]
+fn random_clicks_are_narrated_and_do_not_change_with_the_pace() {
+    for seed in 0..20 {
+        let mut session = quiet_cluster(seed);
+        for click in 0..8 {
+            // The history's hash serves as a seeded random number.
+            let random = session.trace_hash();
+            let server = random / 8 % 5 + 1;
+            let commands = session.recorded().0.commands.len();
+            session.update(match random % 5 {
+                0 | 1 => Action::Toggle { server },
+                2 => Action::WriteNext,
+                3 => Action::Isolate { server },
+                _ => Action::Do(Command::HealAll),
+            });
+            if session.recorded().0.commands.len() == commands {
+                session.advance_us(100_000);
+                continue;
+            }
+            assert!(session.scene().subtitle.is_some(), "{seed} {click}");
+            let viewing = watch(&mut session, |_, seconds| seconds > (2 + random / 64 % 8) as f64);
+            assert_eq!(faults(&viewing), [""; 0], "{seed} {click}: {viewing:?}");
+        }
+        let (replayed, _) = Session::with_code(&session.code()).unwrap();
+        assert_eq!(replayed.trace_hash(), session.trace_hash());
+    }
+}
+
+#[test]
+fn a_quiet_cluster_does_not_race_and_a_busy_one_does_not_crawl() {
+    for writes in [0, 1, 10, 100] {
+        let mut session = quiet_cluster(1);
+        session.update(Action::SetWritesPerSecond { writes });
+        watch(&mut session, |_, _| false);
+        let from_us = session.now_us();
+        let slowdown = watch(&mut session, |_, _| false).seconds * 1e6 / (session.now_us() - from_us) as f64;
+        assert!((20.0..32.0).contains(&slowdown), "{writes} writes a second: {slowdown}");
+    }
+}
+
+#[test]
+fn a_step_can_be_replayed_slowed_down_and_finished_at_once() {
+    let mut session = at_stop("partition", 0);
+    let normal = watch_after(&mut session, Action::NextStop);
+    let end = session.timeline().moment();
+    assert!(
+        normal.subtitles.iter().any(|(line, _)| line.starts_with("S3 became")),
+        "{normal:?}"
+    );
+    assert_eq!(
+        watch_after(&mut session, Action::ReplayStep).subtitles,
+        normal.subtitles
+    );
+
+    session.update(Action::Slower);
+    let slow = watch_after(&mut session, Action::ReplayStep);
+    assert!((slow.seconds - 2.0 * normal.seconds).abs() < 0.1);
+
+    session.update(Action::SetSlowdown { milli: 10_000 });
+    session.update(Action::ReplayStep);
+    let from_us = session.now_us();
+    session.tick(100_000);
+    assert_eq!(session.now_us() - from_us, 10_000);
+    assert_eq!(watch_after(&mut session, Action::NextStop).seconds, 0.0);
+    assert_eq!(session.timeline().moment(), end);
+}
+
+#[test]
+fn a_crash_is_seen_even_if_the_server_restarts_at_once() {
+    let mut session = at_stop("persist-vote", 0);
+    session.update(Action::ReplayStep);
+    watch(&mut session, |scene, _| scene.situation.down == [3]);
+    let down = watch(&mut session, |scene, _| scene.situation.down.is_empty());
+    assert!(down.seconds > 0.7, "{down:?}");
+}
+
+#[test]
+fn hidden_messages_take_no_time() {
+    let [shown, hidden] = [Layers::DEFAULT, Layers::NONE].map(|layers| {
+        let mut session = quiet_cluster(1);
+        session.watch(layers);
+        session.perform("read x by c1 to the leader").unwrap();
+        session.stop_when("not c1 waits").unwrap();
+        watch(&mut session, |_, _| false).seconds
+    });
+    assert!(hidden + 0.5 < shown, "{hidden} and {shown}");
+}
+
+#[test]
+fn the_log_table_agrees_with_the_ring_in_every_frame() {
+    let mut session = at_stop("partition", 0);
+    session.update(Action::NextStop);
+    let mut scheduler = DrawScheduler::default();
+    let mut drawn = session.scene();
+    while session.is_playing() {
+        session.tick(16_667);
+        drawn = scheduler.next_scene(DrawReason::Playing, &drawn, &session.scene_while_playing());
+        for (row, node) in drawn.logs.iter().zip(session.world().running_nodes()) {
+            assert_eq!(
+                (row.last_index(), row.commit_index),
+                (node.log().last_index().0, node.commit_index().0)
+            );
+        }
+    }
+}
+
+#[test]
+fn a_trace_is_paced_like_a_simulation() {
+    let (recording, end) = at_stop("partition", 3).recorded();
+    let mut trace = crate::trace::open(&raft_playground::trace::write(&recording, end)).unwrap();
+    trace.update(Action::Play);
+    let viewing = watch(&mut trace, |_, _| false);
+    let votes = viewing
+        .flights
+        .iter()
+        .filter(|(kind, _)| *kind == MessageKind::VoteGranted);
+    let votes: Vec<f64> = votes.map(|&(_, seconds)| seconds).collect();
+    assert_eq!(votes.len(), 6);
+    assert!(votes.iter().all(|seconds| (0.55..1.4).contains(seconds)), "{votes:?}");
+}
