@@ -18,13 +18,6 @@ async function openTutorial(page, file) {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(file);
   await page.evaluate(() => document.addEventListener("raft-error", ({ detail }) => console.error(detail.message)));
-
-  // Remove the buttons' `--speed` commands, so that the test controls the speed.
-  await page.locator("[command], [data-run]").evaluateAll((all) => {
-    for (const attribute of all.flatMap((part) => [...part.attributes])) {
-      attribute.value = attribute.value.replace(/ ?--speed=\d+/g, "");
-    }
-  });
   await page.addStyleTag({ content: ":root { scroll-behavior: auto !important }" });
 }
 

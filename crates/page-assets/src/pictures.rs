@@ -93,11 +93,10 @@ fn highlight(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<High
     Highlight::parse(last.unwrap_or(&figure.highlight)).map_err(|why| why.text(lang))
 }
 
-/// Readers press command buttons in any order, so each one must restart the figure, set its own speed, and run to its
-/// end.
+/// Readers press command buttons in any order, so each one must restart the figure and run to its end.
 fn check_button(figure: &Figure, commands: &str, lang: Lang) -> Result<(), String> {
-    if !commands.starts_with("--reset --speed=") {
-        return Err("a marked word must begin with `--reset --speed=`".to_owned());
+    if !commands.starts_with("--reset") {
+        return Err("a marked word must begin with `--reset`".to_owned());
     }
     play(figure, Some(commands), lang).map(drop)
 }
@@ -147,7 +146,6 @@ fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<(), S
 
         // These leave the session as it is. A highlight is only validated here.
         Some(("highlight", targets)) => drop(Highlight::parse(targets).map_err(|why| why.text(lang))?),
-        Some(("speed", _)) => {}
         None if matches!(command, "" | "reset") => {}
         _ => return Err(format!("only the browser knows the command `--{command}`")),
     }

@@ -232,15 +232,12 @@ async function runExperiments(page, labels) {
   await expect(throughput.locator(".chart")).toBeVisible();
 }
 
-/** Opens the tutorial with its figures sped up. Saves each command's promise as `latestCommand` for `press`. */
+/** Opens the tutorial. Saves each command's promise as `latestCommand` for `press`. */
 async function openPage(page, file) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(file);
   await page.evaluate(async () => {
     document.addEventListener("raft-error", ({ detail }) => console.error(detail.message));
-    for (const part of document.querySelectorAll("[command], [data-run]")) {
-      for (const attribute of part.attributes) attribute.value = attribute.value.replace(/--speed=\d+/g, "--speed=0.1");
-    }
     const { prototype } = await customElements.whenDefined("raft-playground");
     const { command } = prototype;
     prototype.command = function (words) {
