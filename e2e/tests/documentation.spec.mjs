@@ -104,7 +104,7 @@ for (const attributes of ['src="figure.raft"', 'src="figure.raft" show="ring"', 
     await expect(figure.host.getByText(t("examples.click_to_crash"))).toBeVisible();
 
     await figure.shape(before.leader).click();
-    await expect(figure.host.locator(".headline, .news")).toContainText(/became the leader|won a majority/);
+    await expect(figure.host.locator(".headline, .news")).toContainText(/(became|is) the leader/);
     expect(await heightOf(figure)).toBe(height);
     const back = figure.button(t("examples.start_over")).or(figure.button(t("examples.back_to_step", 1)));
     await back.click();
@@ -202,7 +202,7 @@ for (const { width, script } of [
     expect(await measureWithTextBelow(figure.host)).toEqual(before);
 
     await figure.set("step", "2");
-    await expect(figure.button(t("examples.replay"))).toBeVisible();
+    await expect(figure.button(t("examples.start_over"))).toBeVisible();
     expect(await measureWithTextBelow(figure.host)).toEqual(before);
   });
 }
@@ -278,7 +278,7 @@ test("figures that were never scrolled to are printed with their captions, even 
       await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
       return page.locator(".sheet > svg > title").allTextContents();
     })
-    .toEqual([/^member add raises/, /Who wins\?/, /is now the leader/].map((words) => expect.stringMatching(words)));
+    .toEqual([/^member add raises/, /Who wins\?/, /is the leader/].map((words) => expect.stringMatching(words)));
   await expect(page.locator(".mount")).toHaveCount(0);
 });
 

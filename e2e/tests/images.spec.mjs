@@ -205,6 +205,7 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
   const cutCount = async () => (await figure.snapshot()).cut.length;
   // Crash a server, so that the figure leaves its script. Its headline must not mention the hidden clients.
   await figure.shape(4).click();
+  await figure.button(t("controls.pause")).click();
   await expect(figure.host.locator(".headline")).toContainText("x=1");
   await expect(figure.host.locator(".headline")).not.toContainText("client");
 

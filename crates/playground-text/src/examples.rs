@@ -100,7 +100,6 @@ crate::texts! {
     start_over = "Start over", "重新开始";
     back_to_step(step) = "Back to step {step}", "回到第 {step} 步";
     replay_step = "Replay this step", "重播这一步";
-    replay = "Replay", "重播";
     step_in_short(step, steps) = "{step} of {steps}", "{step} / {steps}";
 
     weak_match = "No example matches closely. These may be related:", "没有很贴切的示例，下面这些也许相关：";

@@ -19,7 +19,7 @@ crate::texts! {
         "{servers} 超时了，正式竞选之前先发起预投票。";
     refused(servers: Vec<crate::Text>) = "{servers} cannot win this time: too many voters have refused.",
         "{servers} 这一轮无法当选：拒绝的节点太多了。";
-    has_won(leader) = "{leader:name} won a majority of the votes and is now the leader.", "{leader:name} 得到过半选票，成为 Leader。";
+    has_won(leader) = "{leader:name} is the leader, with a majority of the votes.", "{leader:name} 是现任 Leader，得票过半。";
     copying(leader, write: &str) = "A client writes {write}, which {leader:name} must copy to the others.",
         "客户端写入 {write}，{leader:name} 要把它复制给其他节点。";
     on_a_majority(write: &str) = "A majority has stored {write}, so it is committed.", "多数派已经存下 {write}，它提交了。";

@@ -44,6 +44,8 @@ pub(crate) struct Props {
     pub(crate) lesson_has_next: bool,
     /// What is happening, while no caption applies.
     pub(crate) subtitle: Option<String>,
+    /// What is happening while the tour's task is to watch.
+    pub(crate) news: Option<Text>,
     pub(crate) can_edit: bool,
     /// In an article, nothing closes the example or leads on to another one.
     pub(crate) is_in_article: bool,
@@ -91,7 +93,9 @@ pub(crate) fn view(props: &Props) -> Html {
                 }
             </div>
             // Outside the scrolling area, so that it is always visible.
-            if let Some(hint) = open.hint {
+            if let Some(news) = &props.news {
+                <p class="task">{ news.text(ui.locale) }</p>
+            } else if let Some(hint) = open.hint {
                 <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.locale) }</p>
             }
             { navigation::view(props) }

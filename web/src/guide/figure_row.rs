@@ -185,7 +185,7 @@ fn step_buttons(open: &OpenExample, ui: &Ui) -> Html {
     } else if open.steps() == 1 {
         (controls::play(), Action::LeaveExample)
     } else {
-        (words::replay(), Action::GoToStop(0))
+        (words::start_over(), Action::GoToStop(0))
     };
 
     // While the example plays toward the next step, Back returns to the one that was just left.

@@ -19,10 +19,13 @@ pub struct Headline {
     pub detail: Option<Text>,
 }
 
-/// The event that playback is showing, or else the headline.
+/// The event that playback is showing, or else the headline. A lost majority is always mentioned.
 pub fn narration(scene: &Scene, layers: Layers) -> Headline {
     match scene.subtitle.clone() {
-        Some(main) => Headline { main, detail: None },
+        Some(main) => Headline {
+            main,
+            detail: scene.situation.shortage.map(|shortage| describe_shortage(shortage).0),
+        },
         None => headline(scene, layers),
     }
 }

@@ -15,6 +15,8 @@ pub(crate) struct Subtitle {
     /// The last event before playback began, and the last one that has been told.
     pub(crate) since_event: u64,
     last_event: u64,
+    /// When that event happened.
+    last_at_us: Option<u64>,
     shown_us: u64,
 }
 
@@ -53,11 +55,19 @@ impl Subtitle {
             return;
         }
         let unseen = lines.take_while(|line| line.event > self.last_event);
-        if let Some(line) = unseen
-            .filter(|line| is_worth_telling(line))
-            .max_by_key(|line| (rank(line.kind), line.event))
-        {
+        let candidates: Vec<&Story> = unseen.filter(|line| is_worth_telling(line)).collect();
+        let weight = |line: &Story| (rank(line.kind), line.at_us);
+        // Of several events at one instant, tell the first, which caused the others, and then the last.
+        let first = candidates.iter().max_by_key(|line| weight(line));
+        let line = match first {
+            Some(first) if Some(first.at_us) == self.last_at_us => {
+                candidates.iter().find(|line| weight(line) == weight(first))
+            }
+            _ => first,
+        };
+        if let Some(line) = line {
             self.last_event = line.event;
+            self.last_at_us = Some(line.at_us);
             self.show(headline::news(line.what.clone()));
         }
     }

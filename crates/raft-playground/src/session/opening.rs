@@ -88,7 +88,7 @@ mod tests {
         let expected = [
             "No server leads yet, so each one waits for its timer.",
             "S1 timed out and asks the others for their votes.",
-            "S1 won a majority of the votes and is now the leader.",
+            "S1 is the leader, with a majority of the votes.",
             "A client writes x=1, which S1 must copy to the others.",
             "A majority has stored x=1, so it is committed.",
             "Every log has x=1, and S1’s heartbeats keep it in charge.",

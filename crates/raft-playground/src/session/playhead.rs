@@ -167,7 +167,7 @@ impl Playhead {
     pub(crate) fn update_subtitle(&mut self, elapsed_us: u64, layers: Layers) {
         let world = self.timeline.world();
         let Playback { director, subtitle, .. } = &mut self.playback;
-        let is_fresh = |line: &Story| world.now().0 <= line.at_us + scout::GLANCE_US / 2;
+        let is_fresh = |line: &Story| world.now().0 <= line.at_us + scout::GLANCE_US * 3 / 2;
         let is_worth_telling = |line: &Story| {
             layers.shows_actor(line.who)
                 && !director.is_stop_near()

@@ -209,6 +209,26 @@ fn a_crash_is_seen_even_if_the_server_restarts_at_once() {
 }
 
 #[test]
+fn a_cause_is_told_before_its_effect() {
+    let viewing = watch_after(&mut at_stop("partition", 1), Action::NextStop);
+    assert!(
+        viewing
+            .subtitles
+            .iter()
+            .any(|(line, _)| line.starts_with("S1 stepped down")),
+        "{viewing:?}"
+    );
+}
+
+#[test]
+fn a_crash_during_a_replay_keeps_the_readers_step() {
+    let mut session = at_stop("partition", 2);
+    session.update(Action::ReplayStep);
+    session.update(Action::Toggle { server: 4 });
+    assert_eq!(session.scene().example.as_ref().unwrap().reached, 3);
+}
+
+#[test]
 fn hidden_messages_take_no_time() {
     let [shown, hidden] = [Layers::DEFAULT, Layers::NONE].map(|layers| {
         let mut session = quiet_cluster(1);

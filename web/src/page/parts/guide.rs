@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::example::OpenExample;
+use raft_playground::model::exercise::Hint;
 use raft_playground::model::practice::{Attempt, Practice};
 use raft_playground::model::{LogRow, PartSet, Role, Scene, ServerView};
 use raft_playground::view::narration;
@@ -61,6 +62,11 @@ fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
     };
     let props = example::Props {
         subtitle,
+        news: if open.hint == Some(Hint::Watch) {
+            page.scene.subtitle.clone()
+        } else {
+            None
+        },
         open,
         percents: practice.goals,
         guess: practice.guess,

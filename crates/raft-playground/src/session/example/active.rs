@@ -43,6 +43,8 @@ pub(crate) struct ActiveExample {
     reached: usize,
     /// Whether playback is on its way to the next stop.
     is_running: bool,
+    /// The stop to which a replay is on its way.
+    replayed: Option<usize>,
     /// The tour step or the puzzle attempt that the user is working on.
     task: Option<Task>,
     /// Whether the user has chosen to continue without the captions.
@@ -91,6 +93,7 @@ impl ActiveExample {
             config_before,
             reached: 0,
             is_running: false,
+            replayed: None,
             task: None,
             is_unguided: false,
             guess: None,
@@ -212,10 +215,12 @@ impl ActiveExample {
         } else {
             self.reached.saturating_sub(1)
         };
+        let ActiveExample { reached, replayed, .. } = *self;
         self.show_stop(stop.saturating_sub(1), bench);
         if stop == 0 {
             self.rewind_to_lead_in(bench);
         }
+        self.replayed = if stop < reached { Some(stop) } else { replayed };
         self.run_to_next_stop(bench);
     }
 
@@ -292,6 +297,12 @@ impl ActiveExample {
                 self.reached = passed.len();
             }
         }
+        // A reader who interrupts a replay has seen its caption, so the way back leads there.
+        if self.has_diverged(timeline)
+            && let Some(stop) = self.replayed.take()
+        {
+            self.reached = stop + 1;
+        }
         // A history that has diverged does not contain the next stop.
         if !bench.playhead.is_playing() || self.has_diverged(timeline) {
             self.is_running = false;
@@ -318,6 +329,7 @@ impl ActiveExample {
     /// Ends the run and the task, with `reached` stops passed.
     fn set_reached(&mut self, reached: usize) {
         self.reached = reached;
+        self.replayed = None;
         self.is_running = false;
         self.task = None;
     }

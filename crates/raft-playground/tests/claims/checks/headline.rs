@@ -138,7 +138,7 @@ fn refused(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![none_can_win]
 }
 
-/// "{leader} won a majority of the votes and is now the leader."
+/// "{leader} is the leader, with a majority of the votes."
 fn has_won(oracle: &Oracle, claim: &Claim) -> Conditions {
     let leader = claim.leader();
     let is_only_leader = oracle.now.servers_where(|id| oracle.now.leads(id)) == [leader];
