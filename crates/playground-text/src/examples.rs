@@ -98,7 +98,7 @@ crate::texts! {
     click_to_restart = "Click a server to crash or restart it", "点击节点，让它宕机或重启";
     tap_to_restart = "Tap to crash or restart", "轻点节点，让它宕机或重启";
     start_over = "Start over", "重新开始";
-    back_to_step(step) = "Back to step {step}", "回到第 {step} 步";
+    back_to_step(step) = "To step {step}", "回第 {step} 步";
     replay_step = "Replay this step", "重播这一步";
     step_in_short(step, steps) = "{step} of {steps}", "{step} / {steps}";
 

@@ -55,7 +55,10 @@ impl Subtitle {
             return;
         }
         let unseen = lines.take_while(|line| line.event > self.last_event);
-        let candidates: Vec<&Story> = unseen.filter(|line| is_worth_telling(line)).collect();
+        let may_replace = |line: &Story| line.kind.is_news() || self.text.is_none() || self.shown_us >= 2 * READING_US;
+        let candidates: Vec<&Story> = unseen
+            .filter(|line| may_replace(line) && is_worth_telling(line))
+            .collect();
         let weight = |line: &Story| (rank(line.kind), line.at_us);
         // Of several events at one instant, tell the first, which caused the others, and then the last.
         let first = candidates.iter().max_by_key(|line| weight(line));
