@@ -14,9 +14,10 @@ use crate::controls::Controls;
 /// The real time between frames, at about 60 frames a second.
 const FRAME_US: u64 = 16_000;
 
-/// A paused cluster whose clients have been writing for a second.
+/// A paused cluster whose clients have been writing for a second. Its speed is constant.
 fn busy_session(writes_per_second: u64) -> Session {
     let mut session = Session::new(7);
+    session.update(Action::ToggleConstantSpeed);
     session.update(Action::SetWritesPerSecond {
         writes: writes_per_second,
     });
