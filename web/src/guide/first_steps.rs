@@ -8,7 +8,7 @@ use raft_playground::model::exercise::Hint;
 use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
 use raft_playground::model::{Layers, Scene};
 use raft_playground::session::Action;
-use raft_playground::view::{Headline, headline, narration};
+use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
 use super::goals;
@@ -49,12 +49,7 @@ const ORDER: [usize; STEPS] = [CRASH_STEP, WRITE_STEP, PARTITION_STEP, REWIND_ST
 impl Props {
     pub(crate) fn new(scene: &Scene, tour_step: usize, ui: Ui) -> Props {
         Props {
-            // The opening is told in a newcomer's words, which leave out the terms.
-            headline: if is_inviting(scene) {
-                headline(scene, Layers::DEFAULT)
-            } else {
-                narration(scene, Layers::DEFAULT)
-            },
+            headline: headline(scene, Layers::DEFAULT),
             instructions: scene.first_steps.map(next_instruction),
             is_any_server_down: !scene.situation.down.is_empty(),
             done: scene.first_steps.map(|step| step.is_done),
