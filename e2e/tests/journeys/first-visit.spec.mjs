@@ -83,6 +83,8 @@ async function takeFirstSteps(visitor, stop) {
   await expect(rewindStep).toHaveClass("done");
   await expect(writeStep, "a tick stays").toHaveClass("done");
   await expect(visitor.button(t("controls.pause"))).toBeVisible();
+  // If the rewind has landed in the partition, that step shows an instruction instead of its tick.
+  await visitor.call("heal");
   await expect(guide.locator(".done")).toHaveCount(4);
   await stop("all first steps done");
 }
