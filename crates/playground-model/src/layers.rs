@@ -3,98 +3,100 @@
 //!
 //! Layers apply to the ring (the circle of servers), the log table and the sequence diagram. They affect only what is
 //! drawn: the simulation, and the state and events that scripts can read, stay complete.
-//!
-//! A layer that needs other layers includes their bits. `ROLES`, for example, includes `LEADER`, so switching it on
-//! switches both on, and [`Layers::has`] requires both.
 
+use enumflags2::{BitFlags, bitflags, make_bitflags};
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
 use super::{Actor, EntryState, Membership, Role, ServerView};
 
-/// A set of layers, one bit each.
+#[bitflags]
+#[repr(u64)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layer {
+    /// A server shows a value from its state machine instead of its term.
+    Values,
+    /// The leader's shape and title.
+    Leader,
+    /// The shapes and titles of all roles.
+    Roles,
+    /// Each server's election timer.
+    Timers,
+    /// The time left on each timer, as a number.
+    Countdowns,
+    Terms,
+    /// The votes of an election that is under way.
+    Votes,
+    /// Followers keep showing their votes after the leader is known.
+    PastVotes,
+    Heartbeats,
+    /// Messages that carry log entries or a snapshot.
+    Entries,
+    /// Replies to AppendEntries and to snapshots.
+    Replies,
+    /// Vote requests, their replies and TimeoutNow.
+    Elections,
+    Requests,
+    Clients,
+    Links,
+    /// Committed entries are solid, and the others are dashed.
+    Commits,
+    /// The leader's nextIndex, matchIndex and commitIndex.
+    Progress,
+    /// Disks, clocks and the remaining marks in the logs.
+    Details,
+    Actions,
+    Timeline,
+    /// The end of each server's log, in the ring.
+    Logs,
+    /// The leader's count of the servers that have replicated an entry.
+    Copies,
+    /// The warning that no majority is left.
+    Quorum,
+    /// Brief notes on important moments.
+    Effects,
+    /// The one-line legend below the ring.
+    Key,
+    /// The number of voters and the majority, in a cluster whose members change.
+    ChangingMembers,
+    /// The number of voters and the majority, in any cluster.
+    Members,
+    /// The timeline, even in a figure (a playground that is embedded in an article).
+    FigureTimeline,
+    /// The paper's fields, on the arrows of a sequence diagram.
+    Fields,
+    /// The time that passes between the rows of a sequence diagram.
+    Waits,
+    /// Each participant's state, above and below the events of a sequence diagram.
+    States,
+    /// The moment at which a write reaches a disk, in a sequence diagram.
+    Disks,
+}
+
+/// A set of layers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Layers(u32);
+pub struct Layers(BitFlags<Layer>);
+
+impl From<Layer> for Layers {
+    fn from(layer: Layer) -> Layers {
+        Layers::of(layer)
+    }
+}
 
 impl Layers {
-    /// A server shows a value from its state machine instead of its term.
-    pub const VALUES: Layers = Layers(1);
-    /// The leader's shape and title.
-    pub const LEADER: Layers = Layers(1 << 1);
-    /// The shapes and titles of all roles.
-    pub const ROLES: Layers = Layers(1 << 2 | Layers::LEADER.0);
-    /// Each server's election timer.
-    pub const TIMERS: Layers = Layers(1 << 3);
-    /// The time left on each timer, as a number.
-    pub const COUNTDOWNS: Layers = Layers(1 << 4 | Layers::TIMERS.0);
-    pub const TERMS: Layers = Layers(1 << 5);
-    /// The votes of an election that is under way.
-    pub const VOTES: Layers = Layers(1 << 6);
-    /// Followers keep showing their votes after the leader is known.
-    pub const PAST_VOTES: Layers = Layers(1 << 19 | Layers::VOTES.0);
-    pub const HEARTBEATS: Layers = Layers(1 << 7);
-    /// Messages that carry log entries or a snapshot.
-    pub const ENTRIES: Layers = Layers(1 << 8);
-    /// Replies to AppendEntries and to snapshots.
-    pub const REPLIES: Layers = Layers(1 << 9);
-    /// Vote requests, their replies and TimeoutNow.
-    pub const ELECTIONS: Layers = Layers(1 << 10);
-    /// Requests travel between a client and a server, so this layer includes the clients.
-    pub const REQUESTS: Layers = Layers(1 << 11 | Layers::CLIENTS.0);
-    pub const CLIENTS: Layers = Layers(1 << 12);
-    pub const LINKS: Layers = Layers(1 << 13);
-    /// Committed entries are solid, and the others are dashed.
-    pub const COMMITS: Layers = Layers(1 << 14);
-    /// The leader's nextIndex, matchIndex and commitIndex.
-    pub const PROGRESS: Layers = Layers(1 << 15);
-    /// Disks, clocks and the remaining marks in the logs.
-    pub const DETAILS: Layers = Layers(1 << 16);
-    pub const ACTIONS: Layers = Layers(1 << 17);
-    pub const TIMELINE: Layers = Layers(1 << 18);
-    /// The end of each server's log, in the ring.
-    pub const LOGS: Layers = Layers(1 << 20);
-    /// The leader's count of the servers that have replicated an entry.
-    pub const COPIES: Layers = Layers(1 << 21 | Layers::LEADER.0 | Layers::COMMITS.0);
-    /// The warning that no majority is left.
-    pub const QUORUM: Layers = Layers(1 << 22);
-    /// Brief notes on important moments.
-    pub const EFFECTS: Layers = Layers(1 << 23);
-    /// The one-line legend below the ring.
-    pub const KEY: Layers = Layers(1 << 24);
-    /// The number of voters and the majority, in a cluster whose members change.
-    pub const CHANGING_MEMBERS: Layers = Layers(1 << 25);
-    /// The number of voters and the majority, in any cluster.
-    pub const MEMBERS: Layers = Layers(1 << 26 | Layers::CHANGING_MEMBERS.0);
-    /// The timeline, even in a figure (a playground that is embedded in an article).
-    pub const FIGURE_TIMELINE: Layers = Layers(1 << 27 | Layers::TIMELINE.0);
-    /// The paper's fields, on the arrows of a sequence diagram.
-    pub const FIELDS: Layers = Layers(1 << 28);
-    /// The time that passes between the rows of a sequence diagram.
-    pub const WAITS: Layers = Layers(1 << 29);
-    /// Each participant's state, above and below the events of a sequence diagram.
-    pub const STATES: Layers = Layers(1 << 30);
-    /// The moment at which a write reaches a disk, in a sequence diagram.
-    pub const DISKS: Layers = Layers(1 << 31);
-    /// The moment at which a follower applies a write.
-    pub const APPLYING: Layers = Layers(Layers::COMMITS.0 | Layers::EFFECTS.0);
-    /// The moment at which a timer runs out, in a diagram that also shows the states.
-    pub const TIMEOUTS: Layers = Layers(Layers::TIMERS.0 | Layers::STATES.0);
-
-    pub const NONE: Layers = Layers(0);
+    pub const NONE: Layers = Layers(BitFlags::EMPTY);
     /// Everything but the values, which would replace the terms.
-    pub const ALL: Layers = Layers(!Layers::VALUES.0);
-    /// Everything but the values, the countdowns, the votes of past elections, members that never change, a figure's
-    /// timeline, and a sequence diagram's fields, states and disks.
-    pub const DEFAULT: Layers = Layers(Layers::ALL.0 & !Layers::OFF_BY_DEFAULT);
-    /// A layer that includes another contributes only its own bit. For example, `COUNTDOWNS & !TIMERS` switches the
-    /// countdowns off but leaves the timers on.
-    const OFF_BY_DEFAULT: u32 = (Layers::COUNTDOWNS.0 & !Layers::TIMERS.0)
-        | (Layers::PAST_VOTES.0 & !Layers::VOTES.0)
-        | (Layers::MEMBERS.0 & !Layers::CHANGING_MEMBERS.0)
-        | (Layers::FIGURE_TIMELINE.0 & !Layers::TIMELINE.0)
-        | Layers::FIELDS.0
-        | Layers::STATES.0
-        | Layers::DISKS.0;
+    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values}));
+    pub const DEFAULT: Layers = Layers::all_but(make_bitflags!(Layer::{
+        Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks
+    }));
+    /// The moment at which a follower applies a write.
+    pub const APPLYING: Layers = Layers(make_bitflags!(Layer::{Commits | Effects}));
+    /// The moment at which a timer runs out, in a diagram that also shows the states.
+    pub const TIMEOUTS: Layers = Layers(make_bitflags!(Layer::{Timers | States}));
+    const MESSAGES: Layers = Layers(make_bitflags!(Layer::{
+        Heartbeats | Entries | Replies | Elections | Requests | Clients
+    }));
 
     /// The names that [`Layers::without`] accepts.
     pub const OPTIONAL: [&str; 8] = [
@@ -108,44 +110,59 @@ impl Layers {
         "progress",
     ];
 
-    const MESSAGES: Layers =
-        Layers(Layers::HEARTBEATS.0 | Layers::ENTRIES.0 | Layers::REPLIES.0 | Layers::ELECTIONS.0 | Layers::REQUESTS.0);
-
     /// The names that authors use. Naming `votes` or `timeline` selects the fuller variant, which is off by default.
     const NAMES: [(&str, Layers); 32] = [
-        ("values", Layers::VALUES),
-        ("leader", Layers::LEADER),
-        ("roles", Layers::ROLES),
-        ("timers", Layers::TIMERS),
-        ("countdowns", Layers::COUNTDOWNS),
-        ("terms", Layers::TERMS),
-        ("votes", Layers::PAST_VOTES),
+        ("values", Layers::of(Layer::Values)),
+        ("leader", Layers::of(Layer::Leader)),
+        ("roles", Layers::of(Layer::Roles)),
+        ("timers", Layers::of(Layer::Timers)),
+        ("countdowns", Layers::of(Layer::Countdowns)),
+        ("terms", Layers::of(Layer::Terms)),
+        ("votes", Layers::of(Layer::PastVotes)),
         ("messages", Layers::MESSAGES),
-        ("heartbeats", Layers::HEARTBEATS),
-        ("entries", Layers::ENTRIES),
-        ("replies", Layers::REPLIES),
-        ("elections", Layers::ELECTIONS),
-        ("requests", Layers::REQUESTS),
-        ("clients", Layers::CLIENTS),
-        ("links", Layers::LINKS),
-        ("commits", Layers::COMMITS),
-        ("progress", Layers::PROGRESS),
-        ("details", Layers::DETAILS),
-        ("actions", Layers::ACTIONS),
-        ("timeline", Layers::FIGURE_TIMELINE),
-        ("logs", Layers::LOGS),
-        ("copies", Layers::COPIES),
-        ("quorum", Layers::QUORUM),
-        ("members", Layers::MEMBERS),
-        ("effects", Layers::EFFECTS),
-        ("key", Layers::KEY),
-        ("fields", Layers::FIELDS),
-        ("waits", Layers::WAITS),
-        ("states", Layers::STATES),
-        ("disks", Layers::DISKS),
+        ("heartbeats", Layers::of(Layer::Heartbeats)),
+        ("entries", Layers::of(Layer::Entries)),
+        ("replies", Layers::of(Layer::Replies)),
+        ("elections", Layers::of(Layer::Elections)),
+        ("requests", Layers::of(Layer::Requests)),
+        ("clients", Layers::of(Layer::Clients)),
+        ("links", Layers::of(Layer::Links)),
+        ("commits", Layers::of(Layer::Commits)),
+        ("progress", Layers::of(Layer::Progress)),
+        ("details", Layers::of(Layer::Details)),
+        ("actions", Layers::of(Layer::Actions)),
+        ("timeline", Layers::of(Layer::FigureTimeline)),
+        ("logs", Layers::of(Layer::Logs)),
+        ("copies", Layers::of(Layer::Copies)),
+        ("quorum", Layers::of(Layer::Quorum)),
+        ("members", Layers::of(Layer::Members)),
+        ("effects", Layers::of(Layer::Effects)),
+        ("key", Layers::of(Layer::Key)),
+        ("fields", Layers::of(Layer::Fields)),
+        ("waits", Layers::of(Layer::Waits)),
+        ("states", Layers::of(Layer::States)),
+        ("disks", Layers::of(Layer::Disks)),
         ("all", Layers::ALL),
         ("none", Layers::NONE),
     ];
+
+    /// A layer and the layers that it needs.
+    const fn of(layer: Layer) -> Layers {
+        Layers(match layer {
+            Layer::Roles => make_bitflags!(Layer::{Roles | Leader}),
+            Layer::Countdowns => make_bitflags!(Layer::{Countdowns | Timers}),
+            Layer::PastVotes => make_bitflags!(Layer::{PastVotes | Votes}),
+            Layer::Requests => make_bitflags!(Layer::{Requests | Clients}),
+            Layer::Copies => make_bitflags!(Layer::{Copies | Leader | Commits}),
+            Layer::Members => make_bitflags!(Layer::{Members | ChangingMembers}),
+            Layer::FigureTimeline => make_bitflags!(Layer::{FigureTimeline | Timeline}),
+            _ => BitFlags::<Layer>::from_bits_truncate_c(layer as u64, BitFlags::CONST_TOKEN),
+        })
+    }
+
+    const fn all_but(layers: BitFlags<Layer>) -> Layers {
+        Layers(layers.not_c(BitFlags::CONST_TOKEN))
+    }
 
     /// Parses layer names separated by spaces or commas. If the first name has a plus or minus sign, the list changes
     /// the default layers; otherwise, it starts from nothing. For example, `-timers` is the default without timers, and
@@ -158,20 +175,20 @@ impl Layers {
     pub fn changed_by(self, text: &str) -> Result<Layers, Text> {
         let words = text.split(|letter: char| letter == ',' || letter.is_whitespace());
         // `None` until the first word has decided whether to start from `self` or from nothing.
-        let mut bits = None;
+        let mut set = None;
         for word in words.filter(|word| !word.is_empty()) {
             let name = word.strip_prefix(['-', '+']).unwrap_or(word);
             let Some(layer) = Layers::by_name(name) else {
                 let known_names = Layers::NAMES.map(|(name, _)| name).join(", ");
                 return Err(problems::bad_layer(word, &known_names));
             };
-            bits = Some(match word.chars().next() {
-                Some('-') => bits.unwrap_or(self.0) & !layer.bits_to_clear(),
-                Some('+') => bits.unwrap_or(self.0) | layer.0,
-                _ => bits.unwrap_or(0) | layer.0,
+            set = Some(match word.chars().next() {
+                Some('-') => set.unwrap_or(self.0) & !layer.without_prerequisites(),
+                Some('+') => set.unwrap_or(self.0) | layer.0,
+                _ => set.unwrap_or_default() | layer.0,
             });
         }
-        Ok(bits.map_or(self, Layers))
+        Ok(set.map_or(self, Layers))
     }
 
     fn by_name(name: &str) -> Option<Layers> {
@@ -179,17 +196,21 @@ impl Layers {
         Some(*layer)
     }
 
-    /// The bits that `-name` switches off. Prerequisites that are useful on their own stay on: `-roles` keeps the
-    /// leader, which only `-leader` hides.
-    fn bits_to_clear(self) -> u32 {
-        const PREREQUISITES: u32 = Layers::LEADER.0 | Layers::TIMERS.0 | Layers::CLIENTS.0 | Layers::COMMITS.0;
-        let own_bits = self.0 & !PREREQUISITES;
-        let is_prerequisite = own_bits == 0;
-        if is_prerequisite { self.0 } else { own_bits }
+    /// What `-name` switches off. Prerequisites that are useful on their own stay on: `-roles` keeps the leader, which
+    /// only `-leader` hides.
+    fn without_prerequisites(self) -> BitFlags<Layer> {
+        let own = self.0 & !(Layer::Leader | Layer::Timers | Layer::Clients | Layer::Commits);
+        if own.is_empty() { self.0 } else { own }
     }
 
-    pub fn has(self, layer: Layers) -> bool {
-        self.0 & layer.0 == layer.0
+    /// A layer counts only if the layers that it needs are on too.
+    pub fn has(self, layers: impl Into<Layers>) -> bool {
+        self.0.contains(layers.into().0)
+    }
+
+    #[must_use]
+    pub fn with(self, layer: Layer) -> Layers {
+        Layers(self.0 | Layers::of(layer).0)
     }
 
     /// Removes the layer with this name. Returns `None` unless the name is in [`Layers::OPTIONAL`].
@@ -204,28 +225,28 @@ impl Layers {
     /// Adds what a reader needs to follow the consequences of an action. Hidden clients stay hidden.
     #[must_use]
     pub fn with_motion(self) -> Layers {
-        let messages = Layers::MESSAGES.0 & !Layers::CLIENTS.0;
-        Layers(self.0 | messages | Layers::TIMERS.0 | Layers::ROLES.0 | Layers::VOTES.0)
+        let messages = Layers::MESSAGES.without_prerequisites();
+        Layers(self.0 | messages | Layer::Timers | Layer::Votes).with(Layer::Roles)
     }
 
     #[must_use]
     pub fn without_messages(self) -> Layers {
-        Layers(self.0 & !Layers::MESSAGES.bits_to_clear())
+        Layers(self.0 & !Layers::MESSAGES.without_prerequisites())
     }
 
     /// Shows or hides the countdowns. The timers are shown either way.
     #[must_use]
     pub fn with_countdowns(self, is_on: bool) -> Layers {
         if is_on {
-            Layers(self.0 | Layers::COUNTDOWNS.0)
+            self.with(Layer::Countdowns)
         } else {
-            Layers((self.0 & !Layers::COUNTDOWNS.0) | Layers::TIMERS.0)
+            Layers(self.0 & !Layer::Countdowns).with(Layer::Timers)
         }
     }
 
     /// The candidate that a follower voted for, if the ring should show it.
     pub fn shown_vote(self, server: &ServerView) -> Option<u64> {
-        let is_shown = self.has(Layers::PAST_VOTES) || server.leader.is_none();
+        let is_shown = self.has(Layer::PastVotes) || server.leader.is_none();
         let is_member = server.membership != Membership::NotAMember;
         if is_shown && is_member {
             server.follower_vote()
@@ -236,38 +257,38 @@ impl Layers {
 
     /// Whether an actor is drawn and its events are narrated. Only clients can be hidden.
     pub fn shows_actor(self, actor: Actor) -> bool {
-        self.has(Layers::CLIENTS) || !matches!(actor, Actor::Client(_))
+        self.has(Layer::Clients) || !matches!(actor, Actor::Client(_))
     }
 
     /// Whether a lost message leaves a cross on its link.
     pub fn shows_losses(self) -> bool {
-        let between_servers = [Layers::HEARTBEATS, Layers::ENTRIES, Layers::REPLIES, Layers::ELECTIONS];
-        self.has(Layers::LINKS) && self.has(Layers::EFFECTS) && between_servers.into_iter().any(|layer| self.has(layer))
+        let between_servers = [Layer::Heartbeats, Layer::Entries, Layer::Replies, Layer::Elections];
+        self.has(Layer::Links) && self.has(Layer::Effects) && between_servers.into_iter().any(|layer| self.has(layer))
     }
 
     /// Whether a server with this role gets a title. A crash is always shown.
     pub fn shows_title(self, role: Role) -> bool {
         match role {
             Role::Crashed => true,
-            Role::Leader => self.has(Layers::LEADER),
-            Role::Follower | Role::PreCandidate | Role::Candidate => self.has(Layers::ROLES),
+            Role::Leader => self.has(Layer::Leader),
+            Role::Follower | Role::PreCandidate | Role::Candidate => self.has(Layer::Roles),
         }
     }
 
     /// Whether the log table shows each server's state machine.
     pub fn shows_states(self) -> bool {
-        self.has(Layers::DETAILS) || self.has(Layers::VALUES)
+        self.has(Layer::Details) || self.has(Layer::Values)
     }
 
-    /// The state in which to draw a log entry. Without `COMMITS`, an entry looks neither committed nor uncommitted.
-    /// Without `DETAILS`, an entry that is only in memory looks as if it were on disk.
+    /// The state in which to draw a log entry. Without `Commits`, an entry looks neither committed nor uncommitted.
+    /// Without `Details`, an entry that is only in memory looks as if it were on disk.
     pub fn shown_state(self, state: EntryState) -> EntryState {
         match state {
             // A crashed server's entries look the same with any layers.
             EntryState::Kept => state,
-            _ if !self.has(Layers::COMMITS) => EntryState::Unknown,
-            EntryState::NotDurable if !self.has(Layers::DETAILS) => EntryState::Uncommitted,
-            EntryState::CommittedElsewhere if !self.has(Layers::DETAILS) => EntryState::Committed,
+            _ if !self.has(Layer::Commits) => EntryState::Unknown,
+            EntryState::NotDurable if !self.has(Layer::Details) => EntryState::Uncommitted,
+            EntryState::CommittedElsewhere if !self.has(Layer::Details) => EntryState::Committed,
             _ => state,
         }
     }
@@ -275,6 +296,6 @@ impl Layers {
     /// Hides the disks and the leader's indexes, which the tour does not explain.
     #[must_use]
     pub(crate) fn for_tour(self) -> Layers {
-        Layers(self.0 & !(Layers::PROGRESS.0 | Layers::DETAILS.0))
+        Layers(self.0 & !(Layer::Progress | Layer::Details))
     }
 }

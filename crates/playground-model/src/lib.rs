@@ -63,7 +63,7 @@ pub use client::{ClientView, Flaw, PendingCall};
 pub use highlight::{Highlight, Target};
 pub use label::NO_OP_LABEL;
 pub use lane::{Lane, Mark, MarkKind, Stretch};
-pub use layers::Layers;
+pub use layers::{Layer, Layers};
 pub use link::LinkView;
 pub use log::{LogEntries, LogEntry, LogRow, ProgressView, RecordedLog, SimulatedLog};
 pub use members::MemberChange;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use super::Layers;
+use super::Layer;
 use super::{Actor, AnswerView, EntryView};
 
 /// A message in flight, between servers or between a client and a server.
@@ -109,15 +109,15 @@ pub enum MessageKind {
 }
 
 impl MessageKind {
-    pub fn layer(self) -> Layers {
+    pub fn layer(self) -> Layer {
         use MessageKind as M;
         match self {
-            M::Heartbeat => Layers::HEARTBEATS,
-            M::Entries(_) | M::Snapshot => Layers::ENTRIES,
-            M::Accepted | M::Rejected | M::SnapshotReceived => Layers::REPLIES,
-            M::VoteRequest | M::VoteGranted | M::VoteDenied | M::TimeoutNow => Layers::ELECTIONS,
-            M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => Layers::ELECTIONS,
-            M::Request | M::Answer | M::RequestRejected => Layers::REQUESTS,
+            M::Heartbeat => Layer::Heartbeats,
+            M::Entries(_) | M::Snapshot => Layer::Entries,
+            M::Accepted | M::Rejected | M::SnapshotReceived => Layer::Replies,
+            M::VoteRequest | M::VoteGranted | M::VoteDenied | M::TimeoutNow => Layer::Elections,
+            M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => Layer::Elections,
+            M::Request | M::Answer | M::RequestRejected => Layer::Requests,
         }
     }
 

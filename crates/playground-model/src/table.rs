@@ -7,7 +7,7 @@ use std::rc::Rc;
 use playground_text::{Text, logs as words, sequence, trace};
 use serde::{Deserialize, Serialize};
 
-use super::{Layers, LogRow, NO_OP_LABEL};
+use super::{Layer, Layers, LogRow, NO_OP_LABEL};
 
 pub use omissions::Omissions;
 
@@ -25,7 +25,7 @@ pub enum TableStyle {
 impl TableStyle {
     /// The style of a table that is a figure by itself. Beside a ring, a table always has room for pointers.
     pub fn of_lone_table(layers: Layers, omissions: Omissions, servers: usize) -> TableStyle {
-        if !layers.has(Layers::PROGRESS) {
+        if !layers.has(Layer::Progress) {
             TableStyle::Plain
         } else if omissions.match_index && omissions.next_index && omissions.rows_left(servers) > 1 {
             TableStyle::CommitSpan
@@ -124,7 +124,7 @@ impl LogRow {
             from: None,
         };
         let mut pointers = Vec::new();
-        if is_leader && layers.has(Layers::COMMITS) {
+        if is_leader && layers.has(Layer::Commits) {
             pointers.push(at(PointerKind::Commit, self.commit_index));
         } else if let Some(progress) = self.lag() {
             pointers.push(at(PointerKind::Match, progress.match_index));
@@ -139,7 +139,7 @@ impl LogRow {
             });
         }
         // Index 0 means "no entry" and has no column.
-        pointers.retain(|pointer| pointer.index > 0 && layers.has(Layers::PROGRESS));
+        pointers.retain(|pointer| pointer.index > 0 && layers.has(Layer::Progress));
         pointers.retain(|pointer| !omissions.hides_pointer(pointer.kind));
         pointers
     }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use playground_text::trace;
 
 use crate::example::OpenExample;
-use crate::{DiskState, EffectKind, Layers, MessageView, Role, Scene, ServerView};
+use crate::{DiskState, EffectKind, Layer, Layers, MessageView, Role, Scene, ServerView};
 
 impl Layers {
     /// The layers that apply to a scene: these layers, adjusted if the scene is part of the guided tour.
@@ -28,10 +28,8 @@ impl Layers {
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);
         // Avoid the copy if there is nothing to hide and nothing to add. A question can hide a tally.
-        let is_unchanged = layers.has(Layers::DEFAULT)
-            && !layers.has(Layers::VALUES)
-            && scene.notes().is_empty()
-            && !scene.is_asking();
+        let is_unchanged =
+            layers.has(Layers::DEFAULT) && !layers.has(Layer::Values) && scene.notes().is_empty() && !scene.is_asking();
         if is_unchanged {
             return Rc::clone(scene);
         }
@@ -58,7 +56,7 @@ impl Layers {
         // If a server has several notes, the last one wins.
         let note = scene.notes().iter().rfind(|(id, _)| *id == server.id);
         server.note = note.map(|(_, note)| Rc::clone(note));
-        if self.has(Layers::VALUES) {
+        if self.has(Layer::Values) {
             server.value = first_key_value(original, scene);
         }
 
@@ -66,23 +64,23 @@ impl Layers {
         if !self.shows_title(server.role) {
             server.role = Role::Follower;
         }
-        if !self.has(Layers::TIMERS) {
+        if !self.has(Layer::Timers) {
             server.timer = None;
         }
         // The tally of votes follows the candidate's title, so it needs the "roles" layer.
         let is_role_hidden = server.role != original.role;
-        if !self.has(Layers::VOTES) || is_role_hidden {
+        if !self.has(Layer::Votes) || is_role_hidden {
             server.votes = Rc::default();
             server.voted_for = None;
         }
         server.hides_tally = original.role == Role::Leader && !self.shows_tally(original, scene);
         // In an imported trace, the status line below a server is about votes. Blank it instead of removing it, because
         // the picture recognizes a trace's servers by their having a status.
-        if !self.has(Layers::VOTES) && server.status.is_some() {
+        if !self.has(Layer::Votes) && server.status.is_some() {
             server.status = Some(trace::name(""));
         }
-        server.is_isolated &= self.has(Layers::LINKS);
-        if !self.has(Layers::DETAILS) {
+        server.is_isolated &= self.has(Layer::Links);
+        if !self.has(Layer::Details) {
             hide_details(&mut server);
         }
         server
@@ -90,7 +88,7 @@ impl Layers {
 
     /// Whether a leader shows a tally: a count of votes, or of an entry's copies, toward a majority.
     fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
-        if self.has(Layers::COPIES) {
+        if self.has(Layer::Copies) {
             !gives_answer_away(leader, scene)
         } else {
             self.keeps_vote_tally(leader, scene)
@@ -104,7 +102,7 @@ impl Layers {
         let mut effects = activity.effects.iter();
         let has_just_won = effects.any(|effect| effect.server == leader.id && effect.kind == EffectKind::Elected);
         let has_same_voters = has_just_won || !activity.has_new_members;
-        let shows_past_votes = self.has(Layers::PAST_VOTES) && self.has(Layers::ROLES);
+        let shows_past_votes = self.has(Layer::PastVotes) && self.has(Layer::Roles);
         let is_simulated = scene.trace.is_none();
         let has_latest_term = || scene.servers.iter().all(|other| other.term <= leader.term);
         shows_past_votes && is_simulated && has_latest_term() && has_same_voters

@@ -11,7 +11,7 @@
 //! A *stranded* leader is one that cannot reach a majority.
 
 use playground_model::situation::{Fate, Write};
-use playground_model::{Copies, EffectKind, Layers, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
+use playground_model::{Copies, EffectKind, Layer, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
 use playground_text::{Text, picture as words, ring};
 
 use super::note::Note;
@@ -67,7 +67,7 @@ impl Picture {
         // A stranded leader's recent successes are not emphasized.
         let is_emphasized = |kind: EffectKind| !copies.is_stranded && has_effect(scene, server, &kind, clock);
 
-        if !self.layers.has(Layers::COPIES) {
+        if !self.layers.has(Layer::Copies) {
             let votes = copies.winning_votes.clone()?;
             if !is_emphasized(EffectKind::Elected) {
                 return Some(counter_with_late_votes(scene, server, votes));

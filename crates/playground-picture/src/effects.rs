@@ -6,7 +6,7 @@
 //! Most effects are drawn at a server's *tray*, the box beside the server that shows the end of its log. A tray has a
 //! *slot* for each log index in [`Columns`]. The words that go with an effect are in `notes`.
 
-use playground_model::{Effect, EffectKind, EntryState, EntryView, Layers, MessageView, Role, Scene};
+use playground_model::{Effect, EffectKind, EntryState, EntryView, Layer, Layers, MessageView, Role, Scene};
 
 use super::columns::Columns;
 use super::message_glyphs::lost_message;
@@ -32,8 +32,7 @@ impl Picture {
     ) -> impl Iterator<Item = (&'a Effect, f64)> {
         let layers = self.layers;
         // Whether received entries are animated. `clock.is_calm` means that the reader prefers reduced motion.
-        let entries_slide =
-            scene.playing && !clock.is_calm && layers.has(Layers::ENTRIES) && !has_heavy_workload(scene);
+        let entries_slide = scene.playing && !clock.is_calm && layers.has(Layer::Entries) && !has_heavy_workload(scene);
         let is_shown = move |(effect, _): &(&Effect, f64)| is_visible(effect, scene, layers, entries_slide);
         let effects = scene.activity.effects_at(clock.now_us).filter(is_shown);
         effects.map(move |(effect, progress)| (effect, if clock.is_calm { FROZEN_PROGRESS } else { progress }))
@@ -157,7 +156,7 @@ impl Picture {
 fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: bool) -> bool {
     let server = &scene.servers[effect.server as usize - 1];
     let role = server.role;
-    if !layers.has(Layers::EFFECTS) {
+    if !layers.has(Layer::Effects) {
         return false;
     }
     match effect.kind {
@@ -168,7 +167,7 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
         EffectKind::Committed { index } => {
             let next = scene.activity.tails[effect.server as usize - 1].get(index.saturating_add(1));
             let is_latest = next.is_none_or(|entry| entry.state != EntryState::Committed);
-            role == Role::Leader && !server.violates_property && is_latest && layers.has(Layers::COMMITS)
+            role == Role::Leader && !server.violates_property && is_latest && layers.has(Layer::Commits)
         }
         EffectKind::Refused | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => role != Role::Crashed,
         EffectKind::Overwritten { .. } => true,

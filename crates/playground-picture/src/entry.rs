@@ -7,7 +7,7 @@
 //! The text depends on how much [`Detail`] there is room for. At `Full`, a write reads "x=1" above "term 2". `Compact`
 //! and `Small` shorten the term to "T2", and `Mini` has no text.
 
-use playground_model::{EntryState, EntryView, Layers, MemberChange, NO_OP_LABEL};
+use playground_model::{EntryState, EntryView, Layer, MemberChange, NO_OP_LABEL};
 use playground_text::{Lang, controls, picture as words, ring};
 
 use super::Picture;
@@ -59,7 +59,7 @@ impl Picture {
             size: [widest.max(width_min), height].map(tenths),
             colors: [color.line, color.fill],
             state: self.layers.shown_state(entry.state),
-            differs: entry.differs && self.layers.has(Layers::DETAILS),
+            differs: entry.differs && self.layers.has(Layer::Details),
             is_stack: false,
         }
     }
@@ -68,7 +68,7 @@ impl Picture {
     fn chip_lines(&self, entry: &EntryView, detail: Detail, shows_term: bool) -> Vec<(String, Font)> {
         let metrics = detail.metrics();
         let small = Font::regular(metrics.note.size().min(12.0));
-        let has_term = entry.term > 0 && self.layers.has(Layers::TERMS);
+        let has_term = entry.term > 0 && self.layers.has(Layer::Terms);
         if detail == Detail::Mini {
             return Vec::new();
         }

@@ -10,7 +10,7 @@
 //! Drawing means appending [`Mark`]s to a display list. `Mark::stamp` places a [`Glyph`], such as a text, at a point.
 
 use playground_model::zones::Quorum;
-use playground_model::{Layers, Membership, Role, Scene, ServerView, TallyGroup};
+use playground_model::{Layer, Layers, Membership, Role, Scene, ServerView, TallyGroup};
 use playground_text::{Text, picture as words};
 use raft_core::Rule;
 
@@ -40,7 +40,7 @@ pub(super) fn key_area(ring: &Ring) -> Rect {
 /// Whether the layers ask for the number of voters, either always or only in a cluster whose membership changes.
 pub(super) fn shows_voters(scene: &Scene, layers: Layers) -> bool {
     let members_change = scene.activity.has_new_members || scene.cast().is_some_and(|cast| cast.members_change);
-    layers.has(Layers::MEMBERS) || (layers.has(Layers::CHANGING_MEMBERS) && members_change)
+    layers.has(Layer::Members) || (layers.has(Layer::ChangingMembers) && members_change)
 }
 
 impl Picture {
@@ -94,7 +94,7 @@ impl Picture {
     /// The warning as one line, worded to fit `width_max`. Returns `None` if there is a majority or the warning's layer
     /// is off, and while the reader is asked a question, which the warning might answer.
     fn warning_glyph(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
-        let is_shown = self.layers.has(Layers::QUORUM) && !scene.is_asking();
+        let is_shown = self.layers.has(Layer::Quorum) && !scene.is_asking();
         let quorum = scene.situation.quorum?;
         if !is_shown || quorum.is_met() {
             return None;

@@ -1,7 +1,7 @@
 //! Highlights the servers, clients and entries that an author or a caption points at. A highlight is a soft yellow
 //! background, which nothing else in the picture uses.
 
-use playground_model::{Highlight, Layers, Scene, Target};
+use playground_model::{Highlight, Layer, Scene, Target};
 
 use super::shape::{self, Pen, Shape};
 use super::{Mark, Picture};
@@ -20,7 +20,7 @@ impl Picture {
         for server in scene
             .servers
             .iter()
-            .filter(|server| server.violates_property && self.layers.has(Layers::DETAILS))
+            .filter(|server| server.violates_property && self.layers.has(Layer::Details))
         {
             by_caption.retain(|&target| target != Target::Server(server.id));
         }

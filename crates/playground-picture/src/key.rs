@@ -4,7 +4,7 @@
 //! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. Items flow
 //! into centered rows, like words in a paragraph. Either all of them use their long wording, or all their short one.
 
-use playground_model::{EntryState, Layers, LogRow, MessageKind, Scene, Symbol, VoteState};
+use playground_model::{EntryState, Layer, Layers, LogRow, MessageKind, Scene, Symbol, VoteState};
 use playground_text::{Lang, Text, logs, picture as words};
 
 use super::entry::Chip;
@@ -54,7 +54,7 @@ enum Wording {
 impl Key {
     /// The key for a ring: the symbols that the scene's example uses and the layers show.
     pub(super) fn new(scene: &Scene, layers: Layers, lang: Lang) -> Key {
-        let is_shown = |&symbol: &Symbol| layers.has(Layers::KEY) && can_appear(symbol, scene, layers);
+        let is_shown = |&symbol: &Symbol| layers.has(Layer::Key) && can_appear(symbol, scene, layers);
         let symbols = scene.cast().map_or(&Symbol::USUAL[..], |cast| &cast.symbols);
         let present = scene.symbols_at_stop().unwrap_or(symbols);
         Key {
@@ -64,7 +64,7 @@ impl Key {
                 .copied()
                 .filter(|symbol| !present.contains(symbol))
                 .collect(),
-            has_routine_replies: layers.has(Layers::REPLIES) && scene.trace.is_none(),
+            has_routine_replies: layers.has(Layer::Replies) && scene.trace.is_none(),
             lang,
         }
     }
@@ -257,15 +257,15 @@ impl Key {
 /// Whether a ring with these layers can show a symbol.
 fn can_appear(symbol: Symbol, scene: &Scene, layers: Layers) -> bool {
     let is_trace = scene.trace.is_some();
-    let has_logs = layers.has(Layers::LOGS) && scene.servers.len() <= SERVERS_MAX;
+    let has_logs = layers.has(Layer::Logs) && scene.servers.len() <= SERVERS_MAX;
     match symbol {
-        Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layers::COMMITS),
+        Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layer::Commits),
         Symbol::NoOp => has_logs && !is_trace && !scene.cluster.shows_only_terms,
-        Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layers::DETAILS),
+        Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layer::Details),
         Symbol::Lost => layers.shows_losses(),
-        Symbol::SlowLink | Symbol::AlteredLink => layers.has(Layers::LINKS),
-        Symbol::Tally => layers.has(Layers::COPIES) || layers.has(Layers::PAST_VOTES),
-        Symbol::Timer => layers.has(Layers::TIMERS) && !is_trace,
+        Symbol::SlowLink | Symbol::AlteredLink => layers.has(Layer::Links),
+        Symbol::Tally => layers.has(Layer::Copies) || layers.has(Layer::PastVotes),
+        Symbol::Timer => layers.has(Layer::Timers) && !is_trace,
         _ => message_kinds(symbol).iter().all(|&kind| layers.has(kind.layer())),
     }
 }
@@ -275,12 +275,12 @@ impl Picture {
     pub(super) fn table_key(&self, scenes: &[&Scene], row: Rect) -> Vec<Mark> {
         let is_shown = |log: &&LogRow| !scenes[0].presentation().omissions.hides_row(log.server);
         let logs = || scenes.iter().flat_map(|scene| scene.logs.iter()).filter(is_shown);
-        let has_commits = self.layers.has(Layers::COMMITS);
+        let has_commits = self.layers.has(Layer::Commits);
         let has_conflict = logs().any(|log| (log.first_index..=log.last_index()).any(|index| log.differs(index)));
         let symbols = [
             (has_commits && logs().any(LogRow::has_committed)).then_some(Symbol::Committed),
             (has_commits && logs().any(LogRow::has_uncommitted)).then_some(Symbol::Uncommitted),
-            (has_conflict && self.layers.has(Layers::DETAILS)).then_some(Symbol::Differs),
+            (has_conflict && self.layers.has(Layer::Details)).then_some(Symbol::Differs),
             logs().any(|log| log.crashed).then_some(Symbol::Kept),
         ];
         let key = Key {

@@ -73,7 +73,7 @@ pub use still::{Arrangement, Still};
 pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_height};
 
 use playground_model::zones::ZoneView;
-use playground_model::{Highlight, Layers, Scene};
+use playground_model::{Highlight, Layer, Layers, Scene};
 
 use crate::layout::{Font, NAME_FONT_MIN, Ring, RingSpec, ZoneSpec};
 use crate::palette::{TermColor, term_color};
@@ -211,7 +211,7 @@ impl Picture {
 
     /// Without the "terms" layer, everything has the first term's color.
     fn term_color(&self, term: u64) -> TermColor {
-        term_color(if self.layers.has(Layers::TERMS) { term } else { 1 })
+        term_color(if self.layers.has(Layer::Terms) { term } else { 1 })
     }
 }
 
@@ -239,15 +239,15 @@ fn ring_spec(
         name: zones::title(&zone.name).text(locale),
     };
     let cast = scene.cast();
-    let warns_of_lost_majority = layers.has(Layers::QUORUM);
+    let warns_of_lost_majority = layers.has(Layer::Quorum);
     let will_lose_majority = cast.is_some_and(|cast| cast.loses_majority);
     RingSpec {
         width,
         height,
         servers: scene.servers.len(),
         newcomers: scene.seats() - scene.servers.len(),
-        has_logs: layers.has(Layers::LOGS),
-        has_footer: layers.has(Layers::KEY) || warns_of_lost_majority,
+        has_logs: layers.has(Layer::Logs),
+        has_footer: layers.has(Layer::Key) || warns_of_lost_majority,
         has_status: footer::shows_voters(scene, layers) || (warns_of_lost_majority && will_lose_majority),
         key_widths,
         has_warning: warns_of_lost_majority,
@@ -272,7 +272,7 @@ fn widest_given_name(locale: Locale) -> f64 {
 /// How many clients need room, not counting those of the automatic workload. If clients are shown at all, there is
 /// room for at least one.
 fn clients_to_place(scene: &Scene, layers: Layers) -> usize {
-    if !layers.has(Layers::CLIENTS) || scene.trace.is_some() {
+    if !layers.has(Layer::Clients) || scene.trace.is_some() {
         return 0;
     }
     let expected = scene.cast().map_or(0, |cast| cast.clients);

@@ -9,7 +9,9 @@
 //!
 //! A [`Note`] has several wordings, from the longest to the shortest, so that it fits cards of different widths.
 
-use playground_model::{EffectKind, Layers, Membership, Role, Scene, ServerView, TimerKind, VoteMark, VoteState};
+use playground_model::{
+    EffectKind, Layer, Layers, Membership, Role, Scene, ServerView, TimerKind, VoteMark, VoteState,
+};
 use playground_text::{Text, picture as words, ring};
 
 use super::counters::Counter;
@@ -119,7 +121,7 @@ impl Picture {
         // Some puzzles and questions cannot be solved without the exact times.
         let is_needed = scene.needs_countdowns() && self.layers.has(Layers::DEFAULT);
         // During any other question, the countdowns could give away the answer, such as who times out first.
-        let is_shown = is_needed || (self.layers.has(Layers::COUNTDOWNS) && !scene.awaits_guess());
+        let is_shown = is_needed || (self.layers.has(Layer::Countdowns) && !scene.awaits_guess());
         if !is_shown {
             return None;
         }

@@ -5,7 +5,7 @@
 //!
 //! `radius` is the radius of a follower's circle. The larger `reach` encloses any role's shape and its timer.
 
-use playground_model::{DiskState, Layers, Membership, Role, Scene, ServerView, TimerKind};
+use playground_model::{DiskState, Layer, Membership, Role, Scene, ServerView, TimerKind};
 use playground_text::{picture, ring as words};
 
 use super::icon::Icon;
@@ -188,7 +188,7 @@ impl Picture {
             let wordings = [pair.to_string(), value.to_owned()];
             return Some(fit_subtitle(wordings, metrics.name, VALUE_WIDTH_MAX * self.ring.radius));
         }
-        if !self.layers.has(Layers::TERMS) || self.layers.has(Layers::VALUES) {
+        if !self.layers.has(Layer::Terms) || self.layers.has(Layer::Values) {
             return None;
         }
         let wordings = [words::term(server.term), picture::term_in_short(server.term)];

@@ -9,7 +9,7 @@
 use std::rc::Rc;
 
 use playground_model::prose::Span;
-use playground_model::{Layers, Scene};
+use playground_model::{Layer, Layers, Scene};
 
 use super::paragraph::Paragraph;
 use super::shape::{self, Pen, Shape};
@@ -139,7 +139,7 @@ pub(super) fn key_height(arrangement: Arrangement, layers: Layers) -> f64 {
 }
 
 fn has_table_key(arrangement: Arrangement, layers: Layers) -> bool {
-    arrangement == Arrangement::LogsOnly && layers.has(Layers::KEY)
+    arrangement == Arrangement::LogsOnly && layers.has(Layer::Key)
 }
 
 /// Draws one key in `row` for the log tables of all `scenes`, if the still needs one. There must be at least one scene.

@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use playground_model::{Highlight, Layers, PartSet, Role, Scene, ServerView};
+use playground_model::{Highlight, Layer, Layers, PartSet, Role, Scene, ServerView};
 use playground_text::{Locale, Text, ring as words};
 
 use super::shape::Shape;
@@ -151,7 +151,7 @@ impl Picture {
         let leaders = servers.iter().filter(|server| server.role == Role::Leader);
         let leaders: Vec<Text> = leaders.map(|leader| leader.name.clone()).collect();
         let count = servers.len() as u64;
-        if !self.layers.has(Layers::LEADER) {
+        if !self.layers.has(Layer::Leader) {
             return words::ring(count);
         }
         match &*leaders {
@@ -182,7 +182,7 @@ impl Picture {
     }
 
     fn shapes_behind_servers(&self, scene: &Scene) -> Vec<Shape> {
-        let links = if self.layers.has(Layers::LINKS) {
+        let links = if self.layers.has(Layer::Links) {
             &scene.links[..]
         } else {
             &[]

@@ -21,7 +21,7 @@ mod states;
 
 use playground_model::lag::Lag;
 use playground_model::table::{Pointer, TableStyle};
-use playground_model::{EntryState, EntryView, Layers, LogRow, Role, Scene, ServerView};
+use playground_model::{EntryState, EntryView, Layer, LogRow, Role, Scene, ServerView};
 use playground_text::logs;
 
 use self::grid::{COLUMN_MAX, Grid};
@@ -197,7 +197,7 @@ impl Picture {
         if scene.cluster.shows_only_terms {
             let term = self
                 .layers
-                .has(Layers::TERMS)
+                .has(Layer::Terms)
                 .then(|| (entry.term.to_string(), TERM_FONT));
             chip.lines = Vec::from_iter(term);
         } else if entry.change.is_some() {

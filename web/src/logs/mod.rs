@@ -19,7 +19,7 @@ use std::rc::Rc;
 
 use playground_text::{controls, logs};
 use raft_playground::model::table::{Omissions, StepBack, TableStyle, committed_columns};
-use raft_playground::model::{Highlight, Layers, LogRow, Selection, ServerView, Target};
+use raft_playground::model::{Highlight, Layer, Layers, LogRow, Selection, ServerView, Target};
 use yew::prelude::*;
 
 use crate::logs::columns::Columns;
@@ -124,7 +124,7 @@ fn header(props: &Props, indexes: &[u64]) -> Html {
         <tr>
             <th class="corner">
                 <span>{ logs::index_axis().text(ui.locale) }</span>
-                if props.layers.has(Layers::KEY) || !props.is_terms_only {
+                if props.layers.has(Layer::Key) || !props.is_terms_only {
                     <small aria-hidden="true">{ term_legend.text(ui.locale) }</small>
                 }
             </th>

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use playground_text::{Locale, picture};
-use raft_playground::model::{Layers, LogRow};
+use raft_playground::model::{Layer, Layers, LogRow};
 use yew::prelude::*;
 
 pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> Html {
-    let has_commits = layers.has(Layers::COMMITS);
-    let has_conflict = layers.has(Layers::DETAILS) && rows.iter().any(|row| !row.differing.is_empty());
+    let has_commits = layers.has(Layer::Commits);
+    let has_conflict = layers.has(Layer::Details) && rows.iter().any(|row| !row.differing.is_empty());
     let items = [
         (
             has_commits && rows.iter().any(LogRow::has_committed),

@@ -11,7 +11,7 @@
 
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::sequence_options::StopPicture;
-use raft_playground::model::{Layers, PartSet};
+use raft_playground::model::{Layer, PartSet};
 use raft_playground::picture::sequence::is_numbered_live;
 use raft_playground::view::narration;
 use yew::prelude::*;
@@ -43,7 +43,7 @@ pub(super) fn classes(page: &Page) -> Classes {
 pub(super) fn view(page: &Page) -> Html {
     let show = page.appearance.show;
     let has_timeline =
-        show.has(PartSet::TIME) || (show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layers::FIGURE_TIMELINE));
+        show.has(PartSet::TIME) || (show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layer::FigureTimeline));
     let picture = page.appearance.stop_picture;
     let has_ring = show.has(PartSet::RING) || picture == StopPicture::Ring;
     let table_replaces_diagram = picture == StopPicture::Logs && !show.has(PartSet::LOGS);
@@ -54,7 +54,7 @@ pub(super) fn view(page: &Page) -> Html {
             if table_replaces_diagram {
                 <div class="table-instead">
                     { parts::logs(page).html() }
-                    if page.appearance.layers.has(Layers::KEY) { { table_key(page).html() } }
+                    if page.appearance.layers.has(Layer::Key) { { table_key(page).html() } }
                 </div>
             }
             if show.has(PartSet::LOGS) { { parts::logs(page).html() } }
@@ -89,7 +89,7 @@ pub(super) fn has_steps(page: &Page) -> bool {
 /// Whether the log table gets a key that explains its marks.
 fn has_table_key(page: &Page) -> bool {
     let show = page.appearance.show;
-    show.has(PartSet::LOGS) && !show.has(PartSet::RING) && page.appearance.layers.has(Layers::KEY)
+    show.has(PartSet::LOGS) && !show.has(PartSet::RING) && page.appearance.layers.has(Layer::Key)
 }
 
 fn table_key(page: &Page) -> Part {

@@ -29,7 +29,7 @@ use std::rc::Rc;
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::model::example::ExampleKind;
 use raft_playground::model::library::Library;
-use raft_playground::model::{Layers, LinkView, PartSet, Scene, ServerView, Target};
+use raft_playground::model::{Layer, Layers, LinkView, PartSet, Scene, ServerView, Target};
 use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use yew::prelude::*;
@@ -281,7 +281,7 @@ impl Page<'_> {
     fn actions(&self, has_buttons: bool) -> Part {
         match &self.scene.trace {
             Some(open) => Part::new(trace::summary, (open.clone(), self.ui.clone())),
-            None if has_buttons && self.appearance.layers.has(Layers::ACTIONS) => {
+            None if has_buttons && self.appearance.layers.has(Layer::Actions) => {
                 let props = actions::Props {
                     state: self.row_state(),
                     presets: self.lazy_menu(parts::menus::presets),
@@ -300,7 +300,7 @@ impl Page<'_> {
     }
 
     fn row_state(&self) -> RowState {
-        let shows_countdowns = self.appearance.layers.has(Layers::COUNTDOWNS);
+        let shows_countdowns = self.appearance.layers.has(Layer::Countdowns);
         RowState::of(self.scene, self.partitioning.is_drawing_mode, shows_countdowns, self.ui)
     }
 

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use raft_playground::model::example::{ExampleKind, OpenExample};
 use raft_playground::model::table::{PointerKind, TableStyle};
-use raft_playground::model::{Layers, LogRow, PartSet};
+use raft_playground::model::{Layer, Layers, LogRow, PartSet};
 use raft_playground::view::{self};
 
 use super::Page;
@@ -26,7 +26,7 @@ use crate::ui::{Part, Tab};
 // In and around the ring.
 
 pub(super) fn clients(page: &Page) -> Option<Part> {
-    if !page.appearance.layers.has(Layers::CLIENTS) {
+    if !page.appearance.layers.has(Layer::Clients) {
         return None;
     }
     let props = clients::Props {
@@ -122,7 +122,7 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
         .filter_map(LogRow::lag)
         .any(|lag| lag.first_next_index.unwrap_or(lag.next_index) > last_index);
     let is_tight = page.is_captioned_figure() || page.scene.cluster.shows_only_terms;
-    let has_next_index = layers.has(Layers::PROGRESS) && !page.appearance.omissions.hides_pointer(PointerKind::Next);
+    let has_next_index = layers.has(Layer::Progress) && !page.appearance.omissions.hides_pointer(PointerKind::Next);
     has_next_index && (points_past_end || !is_tight)
 }
 

@@ -4,7 +4,7 @@
 //! highlight and which marks to hide. The layout must be the one that [`Page::view`] renders.
 
 use raft_playground::model::sequence_options::StopPicture;
-use raft_playground::model::{Layers, PartSet};
+use raft_playground::model::{Layer, PartSet};
 use yew::prelude::*;
 
 use super::{Page, article, figure, state};
@@ -78,11 +78,11 @@ fn hint_classes(page: &Page) -> Option<&'static str> {
 fn hidden_layer_classes(page: &Page) -> Classes {
     let layers = page.table_layers();
     let class_per_layer = [
-        (Layers::TERMS, "without-terms"),
-        (Layers::COMMITS, "without-commits"),
-        (Layers::PROGRESS, "without-progress"),
-        (Layers::DETAILS, "without-details"),
-        (Layers::TIMELINE, "without-timeline"),
+        (Layer::Terms, "without-terms"),
+        (Layer::Commits, "without-commits"),
+        (Layer::Progress, "without-progress"),
+        (Layer::Details, "without-details"),
+        (Layer::Timeline, "without-timeline"),
     ];
     let mut classes = Classes::new();
     if !layers.shows_states() || !page.scene.has_values() {

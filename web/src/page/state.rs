@@ -15,7 +15,7 @@ use raft_playground::layout::Frame;
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::sequence_options::{StopLook, StopPicture};
 use raft_playground::model::table::Omissions;
-use raft_playground::model::{Layers, PartSet, Presentation, Scene};
+use raft_playground::model::{Layer, Layers, PartSet, Presentation, Scene};
 use raft_playground::picture::Still;
 use web_sys::Element;
 
@@ -85,7 +85,7 @@ impl Appearance {
 
     /// Whether the buttons that act on the cluster are shown.
     pub(crate) fn has_actions(&self) -> bool {
-        self.show.has(PartSet::CONTROLS) && self.layers.has(Layers::ACTIONS)
+        self.show.has(PartSet::CONTROLS) && self.layers.has(Layer::Actions)
     }
 
     /// The current caption's own look. `None` if the element's attributes choose the layers, or if the reader has left

@@ -21,7 +21,7 @@ use std::rc::Rc;
 
 use raft_playground::layout::{Point, Rect, Ring};
 use raft_playground::model::zones::{ZoneFault, ZoneView};
-use raft_playground::model::{Highlight, Layers, LinkView, Selection, ServerView};
+use raft_playground::model::{Highlight, Layer, LinkView, Selection, ServerView};
 use raft_playground::picture::Picture;
 use raft_playground::session::Action;
 use web_sys::Element;
@@ -55,7 +55,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     let links_props = links::Props {
         picture: picture.clone(),
-        links: if picture.layers.has(Layers::LINKS) {
+        links: if picture.layers.has(Layer::Links) {
             props.links.clone()
         } else {
             Rc::default()

@@ -5,7 +5,7 @@
 
 use playground_text::{Locale, Text, picture, ring as words};
 use raft_playground::layout::tenths;
-use raft_playground::model::{Layers, Membership, Role, Selection, ServerView, VoteState, prose};
+use raft_playground::model::{Layer, Layers, Membership, Role, Selection, ServerView, VoteState, prose};
 use raft_playground::picture::{Picture, svg};
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -200,13 +200,13 @@ fn accessible_name(server: &ServerView, layers: Layers, locale: Locale) -> Strin
     }
     facts.extend(server.value.as_deref().map(playground_text::trace::name));
 
-    if layers.has(Layers::TERMS) {
+    if layers.has(Layer::Terms) {
         facts.push(words::term(server.term));
     }
-    if layers.has(Layers::COMMITS) {
+    if layers.has(Layer::Commits) {
         facts.push(words::log_facts(server.log_len, server.commit_index));
     }
-    if is_candidate && layers.has(Layers::VOTES) {
+    if is_candidate && layers.has(Layer::Votes) {
         facts.push(describe_tally(server));
     }
 

@@ -22,7 +22,7 @@ mod lines;
 mod wording;
 
 use playground_model::sequence::{Fate, Message, Stamp};
-use playground_model::{Actor, Layers};
+use playground_model::{Actor, Layer};
 use playground_text::{Text, sequence as words};
 
 use self::label_layout::{ArrowSpan, LabelLayout};
@@ -187,7 +187,7 @@ impl Canvas<'_> {
         let selected = messages
             .iter()
             .find(|message| Some(message.sent.event) == self.subject.sequence.selected);
-        let shows_fields = selected.is_some() || self.subject.layers.has(Layers::FIELDS);
+        let shows_fields = selected.is_some() || self.subject.layers.has(Layer::Fields);
         let fields = if shows_fields {
             fields_line(&first.content)
         } else {

@@ -14,7 +14,7 @@
 use std::borrow::Cow;
 
 use playground_model::sequence::{Badge, Change, Stamp, Standing};
-use playground_model::{Actor, Layers, Role};
+use playground_model::{Actor, Layer, Role};
 use playground_text::{Text, sequence as words};
 
 use super::canvas::{Canvas, Phase, block_width, line_height, text_block, wrap_lines};
@@ -138,7 +138,7 @@ impl Canvas<'_> {
     /// A new role with its reason in parentheses. A leader's reason is its votes, so it needs the `PAST_VOTES` layer.
     fn role_label(&self, standing: Standing, why: Option<&Text>) -> Text {
         let label = self.subject.standing_label(standing);
-        let shows_reason = standing.role != Role::Leader || self.subject.layers.has(Layers::PAST_VOTES);
+        let shows_reason = standing.role != Role::Leader || self.subject.layers.has(Layer::PastVotes);
         match why {
             Some(why) if shows_reason => words::in_parentheses(label, why.clone()),
             _ => label,
@@ -285,7 +285,7 @@ impl Canvas<'_> {
         // In a diagram that shows the servers' states, the order of faults and role changes is often the point, so any
         // difference in time starts a new row.
         let needs_exact_order =
-            matches!(change.badge, Some(Badge::Fault(_) | Badge::Role(_))) && self.subject.layers.has(Layers::STATES);
+            matches!(change.badge, Some(Badge::Fault(_) | Badge::Role(_))) && self.subject.layers.has(Layer::States);
         let tolerance_us = if needs_exact_order { 0 } else { SAME_ROW_US };
         let is_earlier = |part: &&Part| {
             part.points

@@ -6,7 +6,7 @@
 //! - a gray *stripe* for a wait or for items that are left out.
 
 use playground_model::sequence::{Band, BandKind, Fate, Message, Stamp};
-use playground_model::{Actor, Layers};
+use playground_model::{Actor, Layer};
 use playground_text::Text;
 
 use super::badges::{FONT, PADDING};
@@ -64,7 +64,7 @@ impl Canvas<'_> {
         }
 
         // The walls that show cut links between the lifelines begin and end at bands.
-        if self.subject.layers.has(Layers::LINKS) {
+        if self.subject.layers.has(Layer::Links) {
             self.move_walls(&band.kind, center.y);
         }
         self.add(Part {

@@ -10,7 +10,7 @@
 
 use playground_model::sequence::{Stamp, Standing};
 use playground_model::states::States;
-use playground_model::{Actor, Layers};
+use playground_model::{Actor, Layer};
 use playground_text::{Text, trace};
 
 use super::state_rows::{StateRow, state_rows};
@@ -247,11 +247,7 @@ impl<'a> Canvas<'a> {
 
     /// A term's color. If terms are hidden, all have the color of term 1.
     pub(super) fn term_color(&self, term: u64) -> TermColor {
-        term_color(if self.subject.layers.has(Layers::TERMS) {
-            term
-        } else {
-            1
-        })
+        term_color(if self.subject.layers.has(Layer::Terms) { term } else { 1 })
     }
 
     /// The rows of a table of states. There are none if the diagram has no such tables.

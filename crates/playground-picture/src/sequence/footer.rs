@@ -1,7 +1,7 @@
 //! The sentences below a sequence diagram. Among other things, they explain its *walls*, which are red bars that show a
 //! partition, and its *crosses*, which mark messages that were not delivered.
 
-use playground_model::Layers;
+use playground_model::Layer;
 use playground_model::rules::rule_texts;
 use playground_model::sequence::{Fate, Item};
 use playground_text::{Text, sequence as words};
@@ -11,7 +11,7 @@ use super::selection::Selection;
 
 /// Says how this Raft differs from the paper's, what walls and crosses mean, and what is left out.
 pub(super) fn sentences(subject: &Subject, selection: &Selection, has_walls: bool) -> Vec<Text> {
-    if !subject.layers.has(Layers::KEY) {
+    if !subject.layers.has(Layer::Key) {
         return Vec::new();
     }
 

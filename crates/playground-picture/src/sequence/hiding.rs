@@ -21,7 +21,7 @@ use super::Subject;
 /// The kinds of messages that have been hidden so far, which the diagram's footer lists.
 #[derive(Default)]
 pub(super) struct Hidden {
-    pub(super) layers: Vec<Layers>,
+    pub(super) layers: Vec<Layer>,
     has_no_ops: bool,
     has_retries: bool,
     /// The hidden links that had messages, each with the lower server first.
@@ -35,7 +35,7 @@ impl Hidden {
         let content = &message.content;
         let omissions = subject.omissions();
         let layer = if answers_hidden_heartbeat(message, subject) {
-            Layers::HEARTBEATS
+            Layer::Heartbeats
         } else {
             content.kind.layer()
         };
@@ -65,12 +65,12 @@ impl Hidden {
     /// Names what has been removed, for the footer: "heartbeats", or "other heartbeats" if some are still `shown`.
     pub(super) fn names(&self, shown: &[Item]) -> Vec<Text> {
         let kinds = [
-            (Layers::ELECTIONS, words::elections()),
-            (Layers::ENTRIES, words::entries()),
-            (Layers::REPLIES, words::replies()),
-            (Layers::REQUESTS, words::requests()),
-            (Layers::HEARTBEATS, words::heartbeats()),
-            (Layers::LINKS, words::cut_links()),
+            (Layer::Elections, words::elections()),
+            (Layer::Entries, words::entries()),
+            (Layer::Replies, words::replies()),
+            (Layer::Requests, words::requests()),
+            (Layer::Heartbeats, words::heartbeats()),
+            (Layer::Links, words::cut_links()),
         ];
 
         let mut names = Vec::new();
@@ -115,7 +115,7 @@ fn link_of(message: &Message) -> Option<(u64, u64)> {
 /// Whether a message acknowledges a hidden heartbeat and has no effect, such as a commit. It would seem to come out of
 /// nowhere, so it is hidden with the heartbeats.
 fn answers_hidden_heartbeat(message: &Message, subject: &Subject) -> bool {
-    if message.content.kind != MessageKind::Accepted || subject.layers.has(Layers::HEARTBEATS) {
+    if message.content.kind != MessageKind::Accepted || subject.layers.has(Layer::Heartbeats) {
         return false;
     }
     let Some(request) = request_of(message, subject) else {
@@ -164,7 +164,7 @@ fn is_visible_change_of(actor: Actor, item: &Item, subject: &Subject) -> bool {
 
 /// Whether a message is rejected because of its receiver's log, or is that rejection.
 fn is_part_of_repair(message: &Message, item_nth: u64, subject: &Subject) -> bool {
-    if !subject.layers.has(Layers::ENTRIES) {
+    if !subject.layers.has(Layer::Entries) {
         return false;
     }
     // A rejection in the request's own term is about the log. One in a different term is about a stale leader.
@@ -187,13 +187,13 @@ pub(super) fn shows_badge(subject: &Subject, change: &Change) -> bool {
     let layers = subject.layers;
     let Some(badge) = &change.badge else { return false };
     match badge {
-        Badge::Term => layers.has(Layers::TERMS) && change.standing.is_some_and(|standing| standing.term > 0),
+        Badge::Term => layers.has(Layer::Terms) && change.standing.is_some_and(|standing| standing.term > 0),
         Badge::Role(_) => change
             .standing
             .is_some_and(|standing| layers.shows_title(standing.role)),
         Badge::Fact(_, layer) | Badge::Routine(_, layer) => layers.has(*layer),
-        Badge::NoOpCommit(_) => layers.has(Layers::COMMITS) && !subject.omissions().no_ops,
-        Badge::Log(_) => layers.has(Layers::LOGS) && !layers.has(Layers::STATES),
+        Badge::NoOpCommit(_) => layers.has(Layer::Commits) && !subject.omissions().no_ops,
+        Badge::Log(_) => layers.has(Layer::Logs) && !layers.has(Layer::States),
         Badge::Pauses | Badge::Resumes => true,
         Badge::Fault(_) | Badge::Violation(_) | Badge::Note(_) | Badge::Conditional(_) => true,
     }

@@ -12,7 +12,7 @@
 
 use playground_model::sequence::{Content, Message, Standing};
 use playground_model::sequence_options::{fields_in, is_exact, unquoted};
-use playground_model::{Actor, Layers, MessageKind, Role};
+use playground_model::{Actor, Layer, MessageKind, Role};
 use playground_text::{Text, sequence as words, trace};
 
 use super::Subject;
@@ -115,11 +115,11 @@ impl Subject<'_> {
         use MessageKind as M;
         let payload = &content.subject;
         // If the paper's fields are printed below the label, they already include the term.
-        let shows_term = self.layers.has(Layers::TERMS) && !self.layers.has(Layers::FIELDS);
+        let shows_term = self.layers.has(Layer::Terms) && !self.layers.has(Layer::Fields);
         let term = if shows_term { content.term } else { None };
         let commit = content
             .commit
-            .filter(|&index| index > 0 && self.layers.has(Layers::COMMITS));
+            .filter(|&index| index > 0 && self.layers.has(Layer::Commits));
         // A reply's detail is the reason for its refusal, if it has one, because that implies the outcome.
         let reply_detail = |outcome: Text| match payload {
             Some(reason) => Some(reason.clone()),
@@ -179,7 +179,7 @@ impl Subject<'_> {
             Role::Leader => words::leader(),
             Role::Crashed => return words::down(),
         };
-        if term > 0 && self.layers.has(Layers::TERMS) {
+        if term > 0 && self.layers.has(Layer::Terms) {
             words::with_comma(title, words::term(term))
         } else {
             title

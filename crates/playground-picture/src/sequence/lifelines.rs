@@ -1,7 +1,7 @@
 //! Draws the lifelines of a sequence diagram: the box with a name at the top of each, and the vertical line below it.
 
 use playground_model::sequence::Standing;
-use playground_model::{Actor, Layers, Role};
+use playground_model::{Actor, Layer, Role};
 
 use super::canvas::{Canvas, PITCH_MIN, Phase};
 use super::{HEADS_HEIGHT, Head};
@@ -102,7 +102,7 @@ impl Canvas<'_> {
         match role {
             _ if phase.is_paused => Pen::new(MUTED, PAUSED_LINE_WIDTH).with(Dash::Dashed),
             Role::Crashed => Pen::new(BAD, CRASHED_LINE_WIDTH).with(Dash::Dotted),
-            Role::Leader if self.subject.layers.has(Layers::LEADER) => Pen::new(color, LEADER_LINE_WIDTH),
+            Role::Leader if self.subject.layers.has(Layer::Leader) => Pen::new(color, LEADER_LINE_WIDTH),
             _ => Pen::new(WIRE, LINE_WIDTH),
         }
     }

@@ -41,7 +41,7 @@ use playground_model::example::{Example, Stop};
 use playground_model::sequence::{Change, Message, Sequence, Stamp};
 use playground_model::sequence_options::{StopLook, StopPicture};
 use playground_model::table::Omissions;
-use playground_model::{Actor, Layers};
+use playground_model::{Actor, Layer, Layers};
 use playground_text::{Locale, sequence as words};
 
 use self::canvas::Canvas;
@@ -199,7 +199,7 @@ impl<'a> Subject<'a> {
 /// The page shows one caption at a time, and the number marks that caption's moment in the diagram. A table of states
 /// marks the moment too, so a diagram with such tables needs no numbers.
 pub fn is_numbered_live(layers: Layers) -> bool {
-    !layers.has(Layers::STATES)
+    !layers.has(Layer::States)
 }
 
 /// The height at which a story's diagram, with its heads, has a little space between its rows.
@@ -220,7 +220,7 @@ pub fn draw(subject: &Subject, width: f64, window_height: f64) -> Drawing {
         let canvas = Canvas::new(*subject, selection.lifelines.clone(), width, spacing, has_states);
         draw_rows(subject, canvas, &selection, window_height)
     };
-    let wants_states = subject.layers.has(Layers::STATES);
+    let wants_states = subject.layers.has(Layer::States);
     if subject.example.is_none() || window_height <= 0.0 {
         return draw_with(0.0, wants_states, window_height);
     }
@@ -255,7 +255,7 @@ fn draw_rows(subject: &Subject, mut canvas: Canvas, selection: &Selection, windo
     canvas.draw_opening(selection.items.first());
 
     let mut numbers = Numbers::new(subject);
-    let shows_waits = subject.layers.has(Layers::WAITS);
+    let shows_waits = subject.layers.has(Layer::Waits);
     let mut rows = rows::order_into_rows(&selection.items, subject.sequence.last_round(), shows_waits)
         .into_iter()
         .peekable();

@@ -4,7 +4,7 @@
 //! either a table or *badges*, which are boxes on the servers' lifelines. A server's *standing* is its role and term.
 
 use playground_model::sequence::{Band, BandKind, Item, Stamp};
-use playground_model::{Actor, Layers, Role, zones};
+use playground_model::{Actor, Layer, Role, zones};
 use playground_text::sequence as words;
 
 use super::Subject;
@@ -51,7 +51,7 @@ impl Canvas<'_> {
     /// Shows the links that were cut before the diagram began, unless the `first` item heals or replaces those cuts.
     fn draw_earlier_cuts(&mut self, first: Option<&Item>) {
         let cuts = links_between(&self.subject.sequence.cuts, &self.lifelines);
-        if cuts.is_empty() || !self.subject.layers.has(Layers::LINKS) {
+        if cuts.is_empty() || !self.subject.layers.has(Layer::Links) {
             return;
         }
         if !first.is_some_and(|item| heals_or_replaces(item, &cuts)) {
@@ -119,7 +119,7 @@ impl Canvas<'_> {
     /// Draws a badge with each server's initial log, unless the logs are hidden or belong in the tables of states.
     fn draw_initial_logs(&mut self) {
         let Subject { layers, sequence, .. } = self.subject;
-        if !layers.has(Layers::LOGS) || layers.has(Layers::STATES) {
+        if !layers.has(Layer::Logs) || layers.has(Layer::States) {
             return;
         }
         for (actor, start) in (1..).map(Actor::Server).zip(&sequence.servers) {

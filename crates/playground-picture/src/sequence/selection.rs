@@ -12,7 +12,7 @@
 //! A message is *routine* if it is a heartbeat or a repeat. Such messages are drawn only where they turn out to matter.
 
 use playground_model::sequence::{Badge, Band, BandKind, Change, Item, Message, Sequence};
-use playground_model::{Actor, Layers, MessageKind};
+use playground_model::{Actor, Layer, MessageKind};
 use playground_text::{Text, sequence as words};
 
 use super::Subject;
@@ -83,7 +83,7 @@ fn choose_lifelines(subject: &Subject, actors: &[Actor]) -> Vec<Actor> {
 
     // Without its requests, a client's lifeline would be empty.
     let layers = subject.layers;
-    lifelines.retain(|&actor| layers.shows_actor(actor) && (actor.server().is_some() || layers.has(Layers::REQUESTS)));
+    lifelines.retain(|&actor| layers.shows_actor(actor) && (actor.server().is_some() || layers.has(Layer::Requests)));
     lifelines
 }
 
@@ -134,8 +134,8 @@ fn filter_change(mut change: Change, subject: &Subject, lifelines: &[Actor]) -> 
 /// are hidden. Other bands stay as they are.
 fn filter_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &mut Hidden) -> Option<Item> {
     if let BandKind::Cut(links) | BandKind::Healed(links) = &mut band.kind {
-        if !subject.layers.has(Layers::LINKS) {
-            hidden.layers.push(Layers::LINKS);
+        if !subject.layers.has(Layer::Links) {
+            hidden.layers.push(Layer::Links);
             return None;
         }
         *links = links_between(links, lifelines);
@@ -158,7 +158,7 @@ fn left_out_messages(sequence: &Sequence, shown: &[Item], hidden: &Hidden) -> Ve
     let heartbeats = shown.iter().filter(|item| item.messages().iter().any(is_heartbeat));
     let shown_heartbeats = heartbeats.count() as u64;
     let omits_heartbeats = end.heartbeats > start.heartbeats + shown_heartbeats;
-    if omits_heartbeats && !hidden.layers.contains(&Layers::HEARTBEATS) {
+    if omits_heartbeats && !hidden.layers.contains(&Layer::Heartbeats) {
         names.push(if shown_heartbeats > 0 {
             words::other(words::heartbeats())
         } else {

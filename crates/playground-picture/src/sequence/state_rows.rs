@@ -10,7 +10,7 @@
 use playground_model::sequence::{Item, Standing};
 use playground_model::states::{Count, ServerState, States};
 use playground_model::{
-    Actor, EntryState, EntryView, Layers, LogTail, NO_OP_LABEL, Role, TallyGroup, VoteMark, VoteState,
+    Actor, EntryState, EntryView, Layer, Layers, LogTail, NO_OP_LABEL, Role, TallyGroup, VoteMark, VoteState,
 };
 use playground_text::{Text, logs, picture, sequence as words, story, trace};
 
@@ -75,35 +75,35 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
     roles.cells.extend(waiting_client_cells(states, lifelines));
     let mut rows = vec![roles];
 
-    if layers.has(Layers::PAST_VOTES) && has_any(|state| state.standing.term > 0) {
+    if layers.has(Layer::PastVotes) && has_any(|state| state.standing.term > 0) {
         rows.push(server_row(&servers, Vec::new(), vote_cell));
     }
     if has_any(|state| state.lease_us.is_some()) {
         let headings = vec![words::lease()];
         rows.push(server_row(&servers, headings, |state| time_left_cell(state.lease_us)));
     }
-    if layers.has(Layers::COUNTDOWNS) {
+    if layers.has(Layer::Countdowns) {
         let headings = vec![picture::key_timer(), picture::key_timer_in_short()];
         rows.push(server_row(&servers, headings, |state| time_left_cell(state.timer_us)));
     }
-    if layers.has(Layers::MEMBERS) {
+    if layers.has(Layer::Members) {
         rows.push(server_row(&servers, vec![words::voters()], voters_cell));
     }
-    if layers.has(Layers::LOGS) {
+    if layers.has(Layer::Logs) {
         add_log_rows(subject, &servers, &mut rows);
     }
     // Empty state machines alone are not worth a second row.
     let has_more_than_roles = rows.len() > 1;
-    if layers.has(Layers::VALUES) && (has_more_than_roles || has_any(|state| !state.values.is_empty())) {
+    if layers.has(Layer::Values) && (has_more_than_roles || has_any(|state| !state.values.is_empty())) {
         rows.push(server_row(&servers, vec![logs::state(), words::values()], values_cell));
     }
 
     // A tally of copies is about an entry, and a tally of votes is not.
-    if layers.has(Layers::COPIES) {
+    if layers.has(Layer::Copies) {
         let copies = states.counts.iter().filter(|count| count.entry.is_some());
         add_tally_rows(copies, lifelines, &mut rows);
     }
-    if layers.has(Layers::PAST_VOTES) {
+    if layers.has(Layer::PastVotes) {
         let votes = states.counts.iter().filter(|count| count.entry.is_none());
         add_tally_rows(votes, lifelines, &mut rows);
     }
@@ -199,7 +199,7 @@ fn time_left_cell(us: Option<u64>) -> Cell {
 
 fn role_cell(state: &ServerState, layers: Layers) -> Cell {
     let term = state.standing.term;
-    let terms = if term > 0 && layers.has(Layers::TERMS) {
+    let terms = if term > 0 && layers.has(Layer::Terms) {
         vec![words::term(term), picture::term_in_short(term)]
     } else {
         Vec::new()
@@ -304,7 +304,7 @@ fn log_cell(server: &ServerState, index: u64, subject: &Subject) -> Cell {
 /// see what was really committed. So a diagram with a violation shows `is_committed` wherever the state leaves it open:
 /// for `Unknown` entries, and for those `Kept` on a crashed server's disk.
 fn entry_state(entry: &EntryView, is_committed: bool, subject: &Subject) -> EntryState {
-    let usual = if subject.layers.has(Layers::COMMITS) {
+    let usual = if subject.layers.has(Layer::Commits) {
         subject.layers.shown_state(entry.state)
     } else {
         EntryState::Unknown
@@ -326,5 +326,5 @@ fn entry_wordings(entry: &EntryView, is_retry: bool, layers: Layers) -> Vec<Text
         (None, label) if is_retry => words::retried(label),
         (None, label) => trace::name(label),
     };
-    with_terms(name, if layers.has(Layers::TERMS) { terms } else { Vec::new() })
+    with_terms(name, if layers.has(Layer::Terms) { terms } else { Vec::new() })
 }

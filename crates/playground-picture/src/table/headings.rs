@@ -1,6 +1,6 @@
 //! The left part of the log table: each server's name, its title (the word for its role) and the author's note on it.
 
-use playground_model::{Layers, Role, Scene, ServerView, prose};
+use playground_model::{Layer, Role, Scene, ServerView, prose};
 use playground_text::{controls, logs};
 
 use super::{BOLD, FONT, HEAD_HEIGHT, MARGIN, POINTER_FONT, text_at};
@@ -32,7 +32,7 @@ impl Picture {
         let mut marks = vec![text_at(self.localize(&logs::index_axis()), BOLD, MUTED, FIRST_LINE)];
 
         let shows_only_terms = scene.cluster.shows_only_terms;
-        if self.layers.has(Layers::TERMS) && (self.layers.has(Layers::KEY) || !shows_only_terms) {
+        if self.layers.has(Layer::Terms) && (self.layers.has(Layer::Key) || !shows_only_terms) {
             let key = if shows_only_terms {
                 logs::numbers_are_terms()
             } else {

@@ -9,7 +9,7 @@
 //! change or a snapshot that it is sending. An *errand* is the user's latest request, if that is not a write.
 
 use playground_model::situation::{Campaign, Duty, Errand, Fate, Leader, Shortage, Situation, Standing, Write};
-use playground_model::{Layers, Scene};
+use playground_model::{Layer, Layers, Scene};
 use playground_text::{Text, headline as words, story};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -203,7 +203,7 @@ fn sound_leader_headline(situation: &Situation, leader: &Leader, layers: Layers)
 /// a first attempt that is still in flight is already described as being replicated.
 fn describe_pending_write(write: &Write, leader: &Leader, layers: Layers) -> Text {
     let is_first_try = write.fate == Fate::Sent { to: leader.server } && !write.is_retry;
-    if is_first_try && leader.voters > 1 && layers.has(Layers::CLIENTS) {
+    if is_first_try && leader.voters > 1 && layers.has(Layer::Clients) {
         words::copying(leader.server, &write.label)
     } else {
         describe_fate(write, layers)
@@ -279,7 +279,7 @@ fn describe_recent_commit(write: &Write, leader: &Leader) -> Option<Text> {
 /// Says how far a write has come. `doubled_on` names a server whose log holds the write twice.
 fn describe_fate(write: &Write, layers: Layers) -> Text {
     let label = &write.label;
-    let hides_clients = !layers.has(Layers::CLIENTS);
+    let hides_clients = !layers.has(Layer::Clients);
     match (write.fate, write.doubled_on) {
         (Fate::Committed { .. }, _) => words::on_a_majority(label),
         (Fate::Saving { leader }, _) => words::saving(leader, label),
@@ -304,7 +304,7 @@ fn describe_detour(write: &Write, layers: Layers) -> Option<Text> {
         return None;
     };
     let doubled = write.doubled_on.map(|server| words::applied_once(&write.label, server));
-    let retried = if layers.has(Layers::CLIENTS) {
+    let retried = if layers.has(Layer::Clients) {
         words::committed_on_retry
     } else {
         words::committed_elsewhere

@@ -16,7 +16,7 @@ mod decisions;
 use std::collections::{HashMap, HashSet};
 
 use playground_model::sequence::{Badge, BandKind, Fate, Standing};
-use playground_model::{Actor, Layers, Role, property};
+use playground_model::{Actor, Layer, Layers, Role, property};
 use playground_text::{Text, sequence as words};
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, Log, NodeId, Seq, Term};
@@ -137,7 +137,7 @@ impl Listener {
         let old_log = self.logs.insert(id, server.log().clone());
         if old_log.is_some_and(|log| log.last_index() < last) && flight::role(server) == Role::Leader {
             let entry = entries_of(world, id, last.0, last.0);
-            self.add_fact(id, words::appends(entry), Layers::DISKS);
+            self.add_fact(id, words::appends(entry), Layer::Disks);
         }
     }
 
@@ -222,7 +222,7 @@ impl Listener {
     fn observe_write_durable(&mut self, id: u64, seq: Seq) {
         let is_durable = |write: &mut PendingWrite| write.server == id && write.seq <= seq;
         for write in self.writes.extract_if(.., is_durable) {
-            let badge = Badge::Fact(words::on_disk(write.entries), Layers::DISKS);
+            let badge = Badge::Fact(words::on_disk(write.entries), Layer::Disks.into());
             self.recorder.change(id, None, badge);
         }
     }
@@ -255,7 +255,7 @@ impl Listener {
         let badge = if has_run_before {
             Badge::Fact(words::restarts(), Layers::NONE)
         } else {
-            Badge::Fact(words::starts(), Layers::CHANGING_MEMBERS)
+            Badge::Fact(words::starts(), Layer::ChangingMembers.into())
         };
         let follower = Standing {
             role: Role::Follower,
@@ -275,8 +275,8 @@ impl Listener {
     }
 
     /// Adds a badge that is drawn only if `layer` is on.
-    fn add_fact(&mut self, server: u64, text: Text, layer: Layers) {
-        self.add_badge(server, Badge::Fact(text, layer));
+    fn add_fact(&mut self, server: u64, text: Text, layer: impl Into<Layers>) {
+        self.add_badge(server, Badge::Fact(text, layer.into()));
     }
 
     fn add_fault(&mut self, server: u64, text: Text) {

@@ -12,7 +12,7 @@
 use playground_model::example::{Example, OpenExample, Stop};
 use playground_model::sequence::{Plot, Sequence};
 use playground_model::sequence_options::{StopLook, StopPicture};
-use playground_model::{Layers, prose};
+use playground_model::{Layer, prose};
 use playground_picture::poster::{RingHeights, WIDTH};
 use playground_picture::sequence::image::{Words, draw_image};
 use playground_picture::sequence::{Subject, comfortable_height, is_numbered_live};
@@ -171,7 +171,7 @@ impl Clip {
             // At the last stop, look ahead to see how the messages in flight end. Skip this if the diagram has a table
             // of the servers' states, which would not reflect the messages that seem to have arrived.
             let is_at_last_stop = excerpt.stops_reached == example.stops.len();
-            if is_at_last_stop && !look.layers.has(Layers::STATES) {
+            if is_at_last_stop && !look.layers.has(Layer::States) {
                 self.player.go_to_position(Position::at(excerpt.until.us + LANDING_US));
                 sequence.complete_arrivals(&self.player.sequence(plot));
             }

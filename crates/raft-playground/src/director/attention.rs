@@ -6,7 +6,7 @@
 
 use std::mem::discriminant;
 
-use playground_model::{Layers, MessageKind, StoryKind};
+use playground_model::{Layer, Layers, MessageKind, StoryKind};
 
 use super::cue::{Cue, Footage, Sight};
 use super::pace::Demand;
@@ -246,7 +246,7 @@ fn is_turning_point(sight: Sight) -> bool {
 
 fn is_about_leadership(sight: Sight) -> bool {
     match sight {
-        Sight::Message { kind, is_lost, .. } => kind.layer() == Layers::ELECTIONS && !is_lost,
+        Sight::Message { kind, is_lost, .. } => kind.layer() == Layer::Elections && !is_lost,
         _ => is_turning_point(sight) || matches!(sight, Sight::Event(StoryKind::StartedElection, _)),
     }
 }

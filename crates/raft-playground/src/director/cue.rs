@@ -1,6 +1,6 @@
 //! What there is to see in a stretch of a history, whether it is simulated or a trace.
 
-use playground_model::{Actor, Layers, MessageKind, StoryKind};
+use playground_model::{Actor, Layer, Layers, MessageKind, StoryKind};
 
 /// The cues of a stretch, and the time scales of its cluster.
 #[derive(Clone, Debug)]
@@ -57,7 +57,7 @@ impl Cue {
     pub(super) fn is_visible(&self, layers: Layers) -> bool {
         match self.sight {
             Sight::Message { kind, .. } => layers.has(kind.layer()),
-            Sight::DiskWrite => layers.has(Layers::DETAILS) || layers.has(Layers::DISKS),
+            Sight::DiskWrite => layers.has(Layer::Details) || layers.has(Layer::Disks),
             Sight::Event(_, who) => layers.shows_actor(who),
         }
     }

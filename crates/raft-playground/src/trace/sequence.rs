@@ -13,7 +13,7 @@
 use std::ops::Range;
 
 use playground_model::sequence::{Badge, Content, Fate, Sequence, Standing};
-use playground_model::{Actor, Layers, MessageKind, Role};
+use playground_model::{Actor, Layer, Layers, MessageKind, Role};
 use playground_text::{sequence as words, trace};
 use playground_view::sequence::{ITEMS_MAX, MILESTONES_MAX, Recorder};
 use raft_trace_check::{Change, Flight, MessageId, MessageKind as Kind, Server, ServerId, State};
@@ -184,10 +184,10 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
                 recorder.change(server, Some(follower), Badge::Fact(words::restarts(), Layers::NONE));
             }
             NoteKind::Committed(index) => {
-                badges.push(Badge::Fact(words::commits(words::up_to(index)), Layers::COMMITS));
+                badges.push(Badge::Fact(words::commits(words::up_to(index)), Layer::Commits.into()));
             }
             NoteKind::Removed(first, last) => badges.push(Badge::Fault(words::overwrites(last - first + 1))),
-            NoteKind::Snapshot(index) => badges.push(Badge::Fact(words::compacts(index), Layers::LOGS)),
+            NoteKind::Snapshot(index) => badges.push(Badge::Fact(words::compacts(index), Layer::Logs.into())),
             NoteKind::Noted(slot) => badges.push(Badge::Note(trace::name(history.note(slot)))),
             _ => {}
         }
@@ -200,7 +200,10 @@ fn record_server(run: &PreparedRun, state: &State, recorder: &mut Recorder) {
             && candidate != id
             && history.messages().is_empty()
         {
-            badges.push(Badge::Fact(words::voted_for(server_number(candidate)), Layers::VOTES));
+            badges.push(Badge::Fact(
+                words::voted_for(server_number(candidate)),
+                Layer::Votes.into(),
+            ));
         }
     }
     for badge in badges {

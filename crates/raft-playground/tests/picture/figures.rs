@@ -6,6 +6,7 @@
 //! a *step* is its number, from 1. A [`Clip`] draws a session's posters and strips.
 
 use raft_playground::clip::{Clip, Look};
+use raft_playground::model::Layer;
 use raft_playground::model::example::Example;
 use raft_playground::view::{library, parse_names, with_heading};
 
@@ -145,8 +146,8 @@ fn an_unknown_layer_or_part_is_reported_with_its_line() {
 #[test]
 fn a_minus_hides_only_the_named_layers() {
     let layers = Layers::parse("-heartbeats -copies").unwrap();
-    assert!(!layers.has(Layers::HEARTBEATS) && !layers.has(Layers::COPIES));
-    assert!(layers.has(Layers::ROLES) && layers.has(Layers::COMMITS));
+    assert!(!layers.has(Layer::Heartbeats) && !layers.has(Layer::Copies));
+    assert!(layers.has(Layer::Roles) && layers.has(Layer::Commits));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::Lang;
-use raft_playground::model::{Layers, Role, Scene};
+use raft_playground::model::{Layer, Layers, Role, Scene};
 use raft_playground::session::{Action, Session};
 
 /// Every scene of a run with a write, a crash and two elections.
@@ -38,8 +38,8 @@ fn all_includes_every_layer_but_the_values() {
 #[test]
 fn the_default_has_timers_but_no_countdowns() {
     assert_eq!(Layers::parse(""), Ok(Layers::DEFAULT));
-    assert!(!Layers::DEFAULT.has(Layers::COUNTDOWNS));
-    assert!(Layers::DEFAULT.has(Layers::TIMERS));
+    assert!(!Layers::DEFAULT.has(Layer::Countdowns));
+    assert!(Layers::DEFAULT.has(Layer::Timers));
 }
 
 #[test]

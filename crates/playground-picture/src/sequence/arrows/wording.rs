@@ -4,7 +4,7 @@
 //! a *status* in parentheses, which says that the message is lost or still in flight.
 
 use playground_model::sequence::{Fate, Message};
-use playground_model::{Layers, MessageKind, Role};
+use playground_model::{Layer, MessageKind, Role};
 use playground_text::{Text, sequence as words};
 
 use crate::sequence::canvas::Canvas;
@@ -83,9 +83,9 @@ impl Canvas<'_> {
         let layers = self.subject.layers;
         let term = content.term?;
         let is_from_leader = matches!(content.kind, MessageKind::Heartbeat | MessageKind::Entries(_));
-        let shows_server_terms = layers.has(Layers::STATES) && layers.has(Layers::TERMS);
+        let shows_server_terms = layers.has(Layer::States) && layers.has(Layer::Terms);
         // If the fields are shown, they already name the term.
-        if !is_from_leader || !shows_server_terms || layers.has(Layers::FIELDS) {
+        if !is_from_leader || !shows_server_terms || layers.has(Layer::Fields) {
             return None;
         }
 

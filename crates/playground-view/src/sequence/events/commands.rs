@@ -5,7 +5,7 @@
 
 use playground_model::cluster::Switch;
 use playground_model::sequence::BandKind;
-use playground_model::{Actor, Layers, label};
+use playground_model::{Actor, Layer, Layers, label};
 use playground_text::{Text, sequence as words, story};
 use raft_core::Settings;
 use raft_sim::{Command, Timeline, World};
@@ -29,10 +29,10 @@ impl Listener {
             Command::SetDisk {
                 server: Some(server),
                 disk,
-            } => self.add_fact(server.0, words::disk_takes(disk.write_us_max), Layers::DISKS),
-            Command::SetDrift { server, ppm: 1.. } => self.add_fact(server.0, words::clock_is_fast(), Layers::DETAILS),
+            } => self.add_fact(server.0, words::disk_takes(disk.write_us_max), Layer::Disks),
+            Command::SetDrift { server, ppm: 1.. } => self.add_fact(server.0, words::clock_is_fast(), Layer::Details),
             Command::SetDrift { server, ppm: ..=-1 } => {
-                self.add_fact(server.0, words::clock_is_slow(), Layers::DETAILS);
+                self.add_fact(server.0, words::clock_is_slow(), Layer::Details);
             }
             Command::UnstallDisk { server } => self.add_fact(server.0, words::disk_works(), Layers::NONE),
 

@@ -8,7 +8,7 @@
 //! *story* is a diagram with captions or notes, which gets minor badges too.
 
 use playground_model::sequence::Badge;
-use playground_model::{Layers, Role};
+use playground_model::{Layer, Layers, Role};
 use playground_text::{Text, sequence as words, story};
 use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted};
 use raft_core::{EntriesRejection, IgnoreReason, Index, Payload, Reason};
@@ -41,13 +41,13 @@ impl Listener {
             Reason::QuorumLost { .. } => self.update_standing(server, Some(words::no_majority())),
             Reason::Removed { .. } => self.update_standing(server, Some(words::no_voter())),
             Reason::HeartbeatTimedOut { .. } => {
-                self.add_fact(id, words::times_out(), Layers::ROLES);
+                self.add_fact(id, words::times_out(), Layer::Roles);
                 self.update_standing(server, None);
             }
             Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } => {
                 self.refusals.insert((id, to.0), messages::denial(by));
                 if self.recorder.is_story() && has_just_reset_timer(world, server) {
-                    self.add_badge(id, Badge::Routine(words::resets_timer(), Layers::COUNTDOWNS));
+                    self.add_badge(id, Badge::Routine(words::resets_timer(), Layer::Countdowns.into()));
                 }
             }
             Reason::Ignored { by, .. } => {
@@ -56,7 +56,7 @@ impl Listener {
                     IgnoreReason::UnknownServer => words::not_a_member(),
                     _ => return,
                 };
-                self.add_badge(id, Badge::Routine(words::ignores(why), Layers::ELECTIONS));
+                self.add_badge(id, Badge::Routine(words::ignores(why), Layer::Elections.into()));
             }
             Reason::TransferAbandoned { .. } => self.add_fact(id, words::gives_up_transfer(), Layers::NONE),
 
@@ -86,7 +86,7 @@ impl Listener {
                 self.recorder.arrival_matters(id);
             }
             NextIndexDecreased { to, next_index } => {
-                self.add_fact(id, words::next_index(to.0, next_index.0), Layers::PROGRESS);
+                self.add_fact(id, words::next_index(to.0, next_index.0), Layer::Progress);
             }
 
             // Commits
@@ -98,22 +98,22 @@ impl Listener {
                 self.add_fact(
                     id,
                     words::holds(entries_of(world, id, index.0, index.0), entry_term.0),
-                    Layers::COMMITS,
+                    Layer::Commits,
                 );
             }
 
             // Snapshots
             Reason::SnapshotInstalled { last, .. } => self.observe_snapshot(world, server, last.index),
-            Reason::Compacted { last, .. } => self.add_fact(id, words::compacts(last.index.0), Layers::LOGS),
+            Reason::Compacted { last, .. } => self.add_fact(id, words::compacts(last.index.0), Layer::Logs),
 
             // Reads. Those of an automatic workload would flood the diagram, so they are shown only if they must wait.
-            Reason::ReadWaitsForCommit { .. } => self.add_fact(id, words::read_waits(), Layers::REQUESTS),
+            Reason::ReadWaitsForCommit { .. } => self.add_fact(id, words::read_waits(), Layer::Requests),
             Reason::LeaseHolds { .. } if !has_workload => {
-                self.add_fact(id, words::lease_holds(), Layers::REQUESTS);
+                self.add_fact(id, words::lease_holds(), Layer::Requests);
             }
             ReadIndexStarted { .. } if !has_workload => self.read_step = Some(step),
             Reason::ReadConfirmed { .. } if !has_workload => {
-                self.add_fact(id, words::confirmed(), Layers::HEARTBEATS);
+                self.add_fact(id, words::confirmed(), Layer::Heartbeats);
             }
             _ => {}
         }
@@ -146,7 +146,7 @@ impl Listener {
         let badge = if are_no_ops(server, first, index.0) {
             Badge::NoOpCommit(text)
         } else {
-            Badge::Fact(text, Layers::COMMITS)
+            Badge::Fact(text, Layer::Commits.into())
         };
         self.add_badge(id, badge);
     }
@@ -171,7 +171,7 @@ impl Listener {
     fn observe_snapshot(&mut self, world: &World, server: &Server, last_included: Index) {
         let id = server.id().0;
         self.advance_commit(id, last_included);
-        self.add_fact(id, words::installs_snapshot(), Layers::ENTRIES);
+        self.add_fact(id, words::installs_snapshot(), Layer::Entries);
 
         let old_last = self.logs.get(&id).map_or(0, |log| log.last_index().0);
         if let Some(entries) = self.deleted_entries(world, server, old_last.saturating_sub(last_included.0)) {
