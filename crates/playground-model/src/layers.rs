@@ -12,7 +12,7 @@ use super::{Actor, EntryState, Membership, Role, ServerView};
 
 #[bitflags]
 #[repr(u64)]
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Layer {
     /// A server shows a value from its state machine instead of its term.
     Values,

@@ -209,10 +209,17 @@ pub struct Message {
     pub is_duplicate: bool,
     /// Whether it is a heartbeat, or says the same as the previous such message on its link.
     pub is_routine: bool,
-    /// For a reply, the [`Stamp::nth`] of the item with its request.
+    /// For a reply, the [`Stamp::nth`] of its request, if that is known.
     pub request: Option<u64>,
     /// The step from which a routine message is known to matter.
     pub matters_since: Option<u64>,
+}
+
+impl Message {
+    /// Whether the message tells the reader something by this step.
+    pub fn is_news_at(&self, step: u64) -> bool {
+        !self.is_routine || self.matters_since.is_some_and(|since| since <= step)
+    }
 }
 
 /// What a message says. A trace may leave any of the paper's fields unknown.

@@ -1,185 +1,154 @@
-//! Decides which of a sequence diagram's messages and badges an author's `layers:` and `hide:` options remove. A
-//! *layer* is a category such as heartbeats, and a *badge* is a box that describes a change on one server.
+//! Decides which messages and badges a sequence diagram draws.
 //!
-//! A message is hidden if its layer is off, if its link is hidden, or if it is a no-op or a client's retry and those
-//! are hidden. Two exceptions keep the remaining diagram understandable:
-//!
-//! - A message that visibly changes its receiver stays, such as the heartbeat that makes an old leader step down.
-//! - A message that fails the log consistency check stays, and so does its rejection, unless their link is hidden.
-//!
-//! A diagram is a list of [`Item`]s, such as a broadcast or a badge. An item counts as an effect of a message if it
-//! happens in the step in which the message arrives. [`Subject`] holds the items and the author's options.
+//! A message is drawn if it connects two lifelines, its broadcast is news, and the author's `layers:` and `hide:` lines
+//! allow it. An AppendEntries or a snapshot that corrects a server is drawn even if its kind is hidden, together with
+//! its rejection. Otherwise a new role, a new term or a repaired log would seem to have no cause.
 
 use std::collections::BTreeSet;
 
 use playground_model::sequence::{Badge, Change, Fate, Item, Message};
-use playground_model::{Actor, Layers, MessageKind};
+use playground_model::{Actor, Layer, MessageKind};
 use playground_text::{Text, sequence as words};
 
 use super::Subject;
 
-/// The kinds of messages that have been hidden so far, which the diagram's footer lists.
-#[derive(Default)]
-pub(super) struct Hidden {
-    pub(super) layers: Vec<Layer>,
-    has_no_ops: bool,
-    has_retries: bool,
-    /// The hidden links that had messages, each with the lower server first.
-    links: BTreeSet<(u64, u64)>,
+/// Something that an author can hide. The variants are in the footer's order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Hidden {
+    Layer(Layer),
+    NoOps,
+    Retries,
+    /// The lower server comes first.
+    Link(u64, u64),
 }
 
-impl Hidden {
-    /// Returns whether to hide a message, and records the reason if so. `item_nth` is the serial number of the item
-    /// that contains the message, by which replies refer to it.
-    pub(super) fn try_hide(&mut self, message: &Message, item_nth: u64, subject: &Subject) -> bool {
-        let content = &message.content;
-        let omissions = subject.omissions();
-        let layer = if answers_hidden_heartbeat(message, subject) {
-            Layer::Heartbeats
-        } else {
-            content.kind.layer()
-        };
-        let hidden_link = link_of(message).filter(|&(from, to)| omissions.hides_link(from, to));
-        let is_no_op = omissions.no_ops && content.is_no_op;
-        let is_retry = omissions.retries && (content.is_retry || content.asks_to_retry);
-        let is_wanted = subject.layers.has(layer) && hidden_link.is_none() && !is_no_op && !is_retry;
-        if is_wanted || changes_receiver(message, subject) {
-            return false;
-        }
-        if hidden_link.is_none() && is_part_of_repair(message, item_nth, subject) {
-            return false;
-        }
-
-        // If several options hide the message, its link takes precedence, and then its layer.
-        if let Some((from, to)) = hidden_link {
-            self.links.insert((from.min(to), from.max(to)));
-        } else if !subject.layers.has(layer) {
-            self.layers.push(layer);
-        } else {
-            self.has_no_ops |= is_no_op;
-            self.has_retries |= is_retry;
-        }
-        true
+/// Reduces a broadcast to the messages that are drawn, and adds to `hidden` what the author's options remove.
+pub(super) fn keep_drawn(
+    messages: &mut Vec<Message>,
+    subject: &Subject,
+    lifelines: &[Actor],
+    hidden: &mut BTreeSet<Hidden>,
+) {
+    messages.retain(|message| lifelines.contains(&message.from) && lifelines.contains(&message.to));
+    if !messages.iter().any(|message| is_news(message, subject)) {
+        messages.clear();
     }
-
-    /// Names what has been removed, for the footer: "heartbeats", or "other heartbeats" if some are still `shown`.
-    pub(super) fn names(&self, shown: &[Item]) -> Vec<Text> {
-        let kinds = [
-            (Layer::Elections, words::elections()),
-            (Layer::Entries, words::entries()),
-            (Layer::Replies, words::replies()),
-            (Layer::Requests, words::requests()),
-            (Layer::Heartbeats, words::heartbeats()),
-            (Layer::Links, words::cut_links()),
-        ];
-
-        let mut names = Vec::new();
-        for (layer, text) in kinds.into_iter().filter(|(layer, _)| self.layers.contains(layer)) {
-            names.push(footer_name(shown, text, &|message| {
-                message.content.kind.layer() == layer
-            }));
-        }
-        if self.has_no_ops {
-            names.push(footer_name(shown, words::no_ops(), &|message| message.content.is_no_op));
-        }
-        if self.has_retries {
-            names.push(footer_name(shown, words::retries(), &|message| {
-                message.content.is_retry
-            }));
-        }
-        for &(one, other) in &self.links {
-            let is_on_link = |message: &Message| {
-                let link = link_of(message);
-                link == Some((one, other)) || link == Some((other, one))
-            };
-            names.push(footer_name(shown, words::messages_between(one, other), &is_on_link));
-        }
-        names
-    }
+    messages.retain(|message| {
+        let reason = reason_to_hide(message, subject);
+        hidden.extend(reason);
+        reason.is_none()
+    });
 }
 
-/// Prefixes the name of a kind of message with "other" if some messages of that kind are still `shown`.
-fn footer_name(shown: &[Item], name: Text, is_of_kind: &dyn Fn(&Message) -> bool) -> Text {
-    if shown.iter().flat_map(Item::messages).any(is_of_kind) {
-        words::other(name)
+/// The recorder knows what is routine. It is no news either that a server says the same thing twice at once, or that a
+/// reply from before the diagram arrives without effect.
+fn is_news(message: &Message, subject: &Subject) -> bool {
+    let is_original = |other: &Message| {
+        (other.sent.step, other.to) == (message.sent.step, message.to)
+            && other.sent < message.sent
+            && other.content == message.content
+    };
+    let is_twin = message.is_routine && subject.sequence.messages().any(is_original);
+    let is_leftover = subject.was_sent_earlier(message)
+        && message.content.kind.is_reply()
+        && link_of(message).is_some()
+        && !message.is_delayed;
+    if is_twin || is_leftover {
+        effects(message, subject).next().is_some()
     } else {
-        name
+        message.is_news_at(subject.sequence.step)
     }
 }
 
-/// A message's sender and receiver, if both are servers.
-fn link_of(message: &Message) -> Option<(u64, u64)> {
-    message.from.server().zip(message.to.server())
-}
-
-/// Whether a message acknowledges a hidden heartbeat and has no effect, such as a commit. It would seem to come out of
-/// nowhere, so it is hidden with the heartbeats.
-fn answers_hidden_heartbeat(message: &Message, subject: &Subject) -> bool {
-    if message.content.kind != MessageKind::Accepted || subject.layers.has(Layer::Heartbeats) {
-        return false;
+fn reason_to_hide(message: &Message, subject: &Subject) -> Option<Hidden> {
+    let omissions = subject.omissions();
+    if let Some((one, other)) = link_of(message)
+        && omissions.hides_link(one, other)
+    {
+        return Some(Hidden::Link(one, other));
     }
-    let Some(request) = request_of(message, subject) else {
-        return false;
+
+    let content = &message.content;
+    let request = || {
+        subject
+            .sequence
+            .messages()
+            .find(|other| message.request == Some(other.sent.nth))
     };
-    let is_effect = |item: &Item| message.end.is_some_and(|(arrival, _)| arrival.step == item.at().step);
-    request.content.kind == MessageKind::Heartbeat && !subject.sequence.items.iter().any(is_effect)
+    let reply = || {
+        subject
+            .sequence
+            .messages()
+            .find(|other| other.request == Some(message.sent.nth))
+    };
+    let is_heartbeat = |request: &Message| request.content.kind == MessageKind::Heartbeat;
+    let is_in_vain =
+        || !matches!(message.end, Some((_, Fate::Arrived))) || reply().is_some_and(|reply| reply.content.asks_to_retry);
+    let reason = if !subject.layers.has(content.kind.layer()) {
+        Hidden::Layer(content.kind.layer())
+    } else if !subject.layers.has(Layer::Heartbeats) && request().is_some_and(is_heartbeat) {
+        Hidden::Layer(Layer::Heartbeats)
+    } else if omissions.no_ops && content.is_no_op {
+        Hidden::NoOps
+    } else if omissions.retries && (content.asks_to_retry || (content.is_retry && is_in_vain())) {
+        Hidden::Retries
+    } else {
+        return None;
+    };
+    let is_needed = corrects(message, subject) || reply().is_some_and(|reply| corrects(reply, subject));
+    (!is_needed).then_some(reason)
 }
 
-/// Finds the request that a reply answers. If the request was broadcast, returns the broadcast's first message.
-fn request_of<'a>(reply: &Message, subject: &Subject<'a>) -> Option<&'a Message> {
-    subject
-        .sequence
-        .messages()
-        .find(|request| Some(request.sent.nth) == reply.request)
-}
-
-/// Whether a new role, a new term, a deletion or a client's answer would have no visible cause without this message.
-fn changes_receiver(message: &Message, subject: &Subject) -> bool {
-    let Some((arrival, Fate::Arrived)) = message.end else {
-        return false;
-    };
-    let mut effects = subject
-        .sequence
-        .items
-        .iter()
-        .filter(|item| item.at().step == arrival.step);
+/// Whether a message rejects visible entries, or visibly changes its receiver's role or term or deletes its entries.
+fn corrects(message: &Message, subject: &Subject) -> bool {
+    use MessageKind as M;
     match message.content.kind {
-        // A client's request is acted on unless the server at once tells the client to retry.
-        MessageKind::Request => !effects
-            .flat_map(Item::messages)
-            .any(|reply| reply.content.asks_to_retry),
-        MessageKind::Heartbeat | MessageKind::Rejected | MessageKind::Entries(_) | MessageKind::Snapshot => {
-            effects.any(|item| is_visible_change_of(message.to, item, subject))
-        }
+        M::Rejected if !message.is_routine && subject.layers.has(Layer::Entries) => true,
+        M::Heartbeat | M::Entries(_) | M::Snapshot | M::Rejected => effects(message, subject)
+            .any(|change| change.standing.is_some() || matches!(change.badge, Some(Badge::Fault(_)))),
         _ => false,
     }
 }
 
-/// Whether an item is a badge that shows this actor's new role, new term or fault.
-fn is_visible_change_of(actor: Actor, item: &Item, subject: &Subject) -> bool {
-    let Item::Change(change) = item else { return false };
-    let is_notable = change.standing.is_some() || matches!(change.badge, Some(Badge::Fault(_)));
-    change.actor == actor && is_notable && shows_badge(subject, change)
+/// The badges that are drawn on the receiver's lifeline when a message arrives.
+fn effects<'a>(message: &'a Message, subject: &'a Subject) -> impl Iterator<Item = &'a Change> {
+    let step = message.end.map(|(end, _)| end.step);
+    subject.sequence.items.iter().filter_map(move |item| match item {
+        Item::Change(change) if change.actor == message.to && Some(change.at.step) == step => {
+            shows_badge(subject, change).then_some(change)
+        }
+        _ => None,
+    })
 }
 
-/// Whether a message is rejected because of its receiver's log, or is that rejection.
-fn is_part_of_repair(message: &Message, item_nth: u64, subject: &Subject) -> bool {
-    if !subject.layers.has(Layer::Entries) {
-        return false;
-    }
-    // A rejection in the request's own term is about the log. One in a different term is about a stale leader.
-    let is_in_same_term = |other: &Message| other.content.term == message.content.term;
-    if message.content.kind == MessageKind::Rejected {
-        return request_of(message, subject).is_none_or(is_in_same_term);
-    }
+/// A message's ends in ascending order, if both are servers.
+fn link_of(message: &Message) -> Option<(u64, u64)> {
+    let (from, to) = message.from.server().zip(message.to.server())?;
+    Some((from.min(to), from.max(to)))
+}
 
-    // Look for this message's rejection. One that visibly changes the sender stays, so its request must stay too.
-    subject
-        .sequence
-        .messages()
-        .filter(|reply| reply.from == message.to && reply.request == Some(item_nth))
-        .filter(|reply| reply.content.kind == MessageKind::Rejected && !reply.is_routine)
-        .any(|rejection| is_in_same_term(rejection) || changes_receiver(rejection, subject))
+impl Hidden {
+    /// The name in the footer: "heartbeats", or "other heartbeats" if some are still `shown`.
+    pub(super) fn name(self, shown: &[Item]) -> Text {
+        let name = match self {
+            Hidden::Layer(Layer::Elections) => words::elections(),
+            Hidden::Layer(Layer::Entries) => words::entries(),
+            Hidden::Layer(Layer::Replies) => words::replies(),
+            Hidden::Layer(Layer::Heartbeats) => words::heartbeats(),
+            Hidden::Layer(Layer::Links) => words::cut_links(),
+            Hidden::Layer(_) => words::requests(),
+            Hidden::NoOps => words::no_ops(),
+            Hidden::Retries => words::retries(),
+            Hidden::Link(one, other) => words::messages_between(one, other),
+        };
+        let is_partly_shown = shown.iter().flat_map(Item::messages).any(|message| match self {
+            Hidden::Layer(layer) => message.content.kind.layer() == layer,
+            Hidden::NoOps => message.content.is_no_op,
+            Hidden::Retries => message.content.is_retry,
+            Hidden::Link(one, other) => link_of(message) == Some((one, other)),
+        });
+        if is_partly_shown { words::other(name) } else { name }
+    }
 }
 
 /// Whether a change has a badge that the author's options leave visible.

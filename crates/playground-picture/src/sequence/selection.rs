@@ -8,8 +8,8 @@
 //!
 //! First, the author's options and the enabled layers decide who gets a lifeline. Then each item is kept if it is on
 //! those lifelines and is not hidden. Finally, whatever was left out is listed for the diagram's footer.
-//!
-//! A message is *routine* if it is a heartbeat or a repeat. Such messages are drawn only where they turn out to matter.
+
+use std::collections::BTreeSet;
 
 use playground_model::sequence::{Badge, Band, BandKind, Change, Item, Message, Sequence};
 use playground_model::{Actor, Layer, MessageKind};
@@ -17,7 +17,7 @@ use playground_text::{Text, sequence as words};
 
 use super::Subject;
 use super::abridging::abridged;
-use super::hiding::{Hidden, shows_badge};
+use super::hiding::{Hidden, keep_drawn, shows_badge};
 use super::note_items::note_items;
 
 /// Nobody would read a longer list of the kinds of messages that are left out.
@@ -38,7 +38,7 @@ impl Selection {
         let actors = all_actors(subject);
         let lifelines = choose_lifelines(subject, &actors);
 
-        let mut hidden = Hidden::default();
+        let mut hidden = BTreeSet::new();
         let mut items = Vec::new();
         for item in sequence.items.iter().cloned().chain(note_items(subject)) {
             items.extend(match item {
@@ -96,7 +96,7 @@ fn filter_messages(
     mut messages: Vec<Message>,
     subject: &Subject,
     lifelines: &[Actor],
-    hidden: &mut Hidden,
+    hidden: &mut BTreeSet<Hidden>,
 ) -> Option<Item> {
     let has_both_lifelines = |message: &Message| lifelines.contains(&message.from) && lifelines.contains(&message.to);
     let first = &messages[0];
@@ -107,14 +107,7 @@ fn filter_messages(
         return lifelines.contains(&first.from).then(|| refusal_as_badge(first));
     }
 
-    let item_serial = first.sent.nth;
-    messages.retain(has_both_lifelines);
-    // A routine broadcast may have mattered only to a server that has no lifeline.
-    let matters = |message: &Message| !message.is_routine || message.matters_since.is_some();
-    if !messages.iter().any(matters) {
-        return None;
-    }
-    messages.retain(|message| !hidden.try_hide(message, item_serial, subject));
+    keep_drawn(&mut messages, subject, lifelines, hidden);
     (!messages.is_empty()).then_some(Item::Sent(messages))
 }
 
@@ -132,10 +125,10 @@ fn filter_change(mut change: Change, subject: &Subject, lifelines: &[Actor]) -> 
 
 /// Reduces a band about cut or healed links to the links between the lifelines, and drops it if none remain or links
 /// are hidden. Other bands stay as they are.
-fn filter_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &mut Hidden) -> Option<Item> {
+fn filter_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &mut BTreeSet<Hidden>) -> Option<Item> {
     if let BandKind::Cut(links) | BandKind::Healed(links) = &mut band.kind {
         if !subject.layers.has(Layer::Links) {
-            hidden.layers.push(Layer::Links);
+            hidden.insert(Hidden::Layer(Layer::Links));
             return None;
         }
         *links = links_between(links, lifelines);
@@ -147,8 +140,8 @@ fn filter_band(mut band: Band, subject: &Subject, lifelines: &[Actor], hidden: &
 }
 
 /// Names the kinds of messages that are not drawn, because they are hidden or routine.
-fn left_out_messages(sequence: &Sequence, shown: &[Item], hidden: &Hidden) -> Vec<Text> {
-    let mut names = hidden.names(shown);
+fn left_out_messages(sequence: &Sequence, shown: &[Item], hidden: &BTreeSet<Hidden>) -> Vec<Text> {
+    let mut names: Vec<Text> = hidden.iter().map(|kind| kind.name(shown)).collect();
 
     // Each timestamp has running totals of the rounds of heartbeats and of repeats. Comparing the totals at the
     // diagram's start and end tells how many rounds happened in between.
@@ -158,7 +151,7 @@ fn left_out_messages(sequence: &Sequence, shown: &[Item], hidden: &Hidden) -> Ve
     let heartbeats = shown.iter().filter(|item| item.messages().iter().any(is_heartbeat));
     let shown_heartbeats = heartbeats.count() as u64;
     let omits_heartbeats = end.heartbeats > start.heartbeats + shown_heartbeats;
-    if omits_heartbeats && !hidden.layers.contains(&Layer::Heartbeats) {
+    if omits_heartbeats && !hidden.contains(&Hidden::Layer(Layer::Heartbeats)) {
         names.push(if shown_heartbeats > 0 {
             words::other(words::heartbeats())
         } else {

@@ -94,6 +94,20 @@ impl Listener {
     /// Records one event. `world` is the cluster after the event's whole step.
     pub(super) fn observe(&mut self, timeline: &Timeline, world: &World, event: &Event) {
         self.recorder.begin_event(event.step, event.id.0, event.at.0);
+        match event.kind {
+            // A message that has waited for the disk is caused by the disk, but keeps the decision behind it.
+            EventKind::Sent { .. } if let Some(decision) = event.reason => self.recorder.caused_by(decision.0),
+            EventKind::Sent { .. }
+            | EventKind::Because(_)
+            | EventKind::Refused { .. }
+            | EventKind::ReadRefused { .. }
+            | EventKind::Answered { .. }
+                if let Some(cause) = event.cause =>
+            {
+                self.recorder.caused_by(cause.0)
+            }
+            _ => {}
+        }
         // The clients have their own handler, which sees every event.
         self.observe_clients(timeline, world, event);
         match &event.kind {
@@ -188,7 +202,10 @@ impl Listener {
     /// Starts the arrow for a message between two servers. A refusal is labeled with the reason that was saved for it.
     fn observe_send(&mut self, world: &World, sender: &Server, message: MessageId, to: NodeId) {
         let from = sender.id().0;
-        self.update_standing(sender, None);
+        // A leader's last messages come before the decision to step down, which has its own event.
+        if self.recorded_role(from) != Some(Role::Leader) {
+            self.update_standing(sender, None);
+        }
 
         // The event has only the message's ID, so look up its content in the network.
         let mut flying = world.in_flight().filter(|flying| flying.id == message);

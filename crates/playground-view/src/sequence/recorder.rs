@@ -1,4 +1,4 @@
-//! Records the items of a sequence diagram, from a simulation or a trace, and decides which messages are worth showing.
+//! Records the items of a sequence diagram, from a simulation or a trace, and notes which messages are news.
 //!
 //! An *item* is a message or a broadcast, a change on one lifeline (drawn as a *badge*), or a change to the whole
 //! cluster (drawn as a *band*). For each event, the caller first calls [`Recorder::begin_event`] and then reports what
@@ -80,9 +80,11 @@ pub struct Recorder {
     open_broadcasts: HashMap<Actor, u64>,
     /// The last message that each receiver has got, and when.
     arrivals: HashMap<Actor, (Stamp, MessageLocation)>,
+    /// The message whose arrival has caused each event.
+    causes: HashMap<u64, MessageLocation>,
     /// The step and time of each of the author's captions and notes.
     pub(super) captioned_moments: Vec<(u64, u64)>,
-    /// The keys of the requests whose exchanges have a caption or a note. All replies to them are shown.
+    /// The serial numbers of the requests whose exchanges have a caption or a note. All replies to them are shown.
     captioned_requests: HashSet<u64>,
     /// Whether a message's effects can be logged in later steps than its arrival.
     is_trace: bool,
@@ -93,8 +95,6 @@ pub struct Recorder {
 struct LinkState {
     /// The latest message of each kind.
     latest_by_kind: Vec<Content>,
-    /// The last request that has arrived.
-    last_request: Option<MessageLocation>,
     /// Whether the last message to end its flight was lost.
     was_lost: bool,
 }
@@ -140,15 +140,22 @@ impl Recorder {
         };
     }
 
+    /// Names the event that has caused the current one, so that a reply can be traced to its request.
+    pub(crate) fn caused_by(&mut self, event: u64) {
+        if let Some(&arrival) = self.causes.get(&event) {
+            self.causes.insert(self.now.event, arrival);
+        }
+    }
+
     /// Records that a message is sent. `id` identifies it in later calls, up to [`Recorder::end`].
     pub fn send(&mut self, id: u64, (from, to): Link, mut content: Content) {
         let is_routine = self.is_routine((from, to), &content);
         self.links.entry((from, to)).or_default().remember(&content);
 
-        // A reply is taken to answer the last request that has arrived from its receiver.
-        let request = match self.links.get(&(to, from)) {
-            Some(back) if content.kind.is_reply() => back.last_request,
-            _ => None,
+        let request = if content.kind.is_reply() {
+            self.answered_request((from, to))
+        } else {
+            None
         };
         if let Some(request) = request.and_then(|location| self.message_mut(location)) {
             // A reply that acknowledges up to a no-op also covers any other entries that its request carried.
@@ -169,12 +176,23 @@ impl Recorder {
             is_delayed: false,
             is_duplicate: false,
             is_routine,
-            request: request.map(|request| request.item),
+            request: request.and_then(|location| Some(self.message_mut(location)?.sent.nth)),
             matters_since: None,
         };
         let location = self.add_message(message);
         self.in_flight.insert(id, location);
         self.keep_if_captioned(location);
+    }
+
+    /// The request to which the current event replies. A trace records no causes, so its last arrival has to do.
+    fn answered_request(&mut self, (from, to): Link) -> Option<MessageLocation> {
+        let location = if self.is_trace {
+            self.arrivals.get(&from)?.1
+        } else {
+            *self.causes.get(&self.now.event)?
+        };
+        let request = self.message_mut(location)?;
+        (request.from == to && !request.content.kind.is_reply()).then_some(location)
     }
 
     fn is_routine(&self, (from, to): Link, content: &Content) -> bool {
@@ -206,25 +224,29 @@ impl Recorder {
             .any(|earlier| (earlier.term, earlier.last_index) == (content.term, content.last_index))
     }
 
-    /// If a caption or a note is at this moment, shows this message's whole exchange: the request and all replies to
-    /// it.
+    /// If a caption or a note is at this moment, shows this message's whole exchange: the request, the rest of its
+    /// broadcast and all replies.
     fn keep_if_captioned(&mut self, location: MessageLocation) {
-        // An exchange is identified by the key of its request's item.
-        let request = self
-            .message_mut(location)
-            .and_then(|message| message.request)
-            .unwrap_or(location.item);
+        let Some(message) = self.message_mut(location) else {
+            return;
+        };
+        let request = message.request.unwrap_or(message.sent.nth);
         if self.captioned_moments.contains(&(self.now.step, self.now.us)) {
-            self.captioned_requests.insert(request);
+            let mut broadcasts = self.items.values().rev().map(Item::messages);
+            let broadcast = broadcasts.find(|messages| messages.iter().any(|other| other.sent.nth == request));
+            self.captioned_requests
+                .extend(broadcast.into_iter().flatten().map(|other| other.sent.nth));
         }
         if !self.captioned_requests.contains(&request) {
             return;
         }
-        for (&key, item) in self.items.range_mut(request..) {
+        for item in self.items.values_mut() {
             let Item::Sent(messages) = item else { continue };
             for message in messages {
-                let is_in_exchange = key == request || message.request == Some(request);
-                if is_in_exchange {
+                if self
+                    .captioned_requests
+                    .contains(&message.request.unwrap_or(message.sent.nth))
+                {
                     message.matters_since.get_or_insert(self.now.step);
                 }
             }
@@ -276,7 +298,6 @@ impl Recorder {
         };
         message.end = Some((at, fate));
         let Message { from, to, .. } = *message;
-        let kind = message.content.kind;
 
         let link = self.links.entry((from, to)).or_default();
         let is_lost = fate == Fate::Lost;
@@ -286,9 +307,7 @@ impl Recorder {
             self.arrivals.insert(to, (at, location));
             // Whatever the receiver sends next must appear after this arrival, so it cannot join an earlier broadcast.
             self.open_broadcasts.remove(&to);
-            if !kind.is_reply() {
-                link.last_request = Some(location);
-            }
+            self.causes.insert(at.event, location);
         }
 
         // Show the first loss on a link, and the first message that gets through again.
@@ -459,7 +478,7 @@ impl Recorder {
             let Item::Sent(mut messages) = as_known_at(item, step)? else {
                 return None;
             };
-            messages.retain(|message| crosses_break(message, break_step) && needs_row_after(message, break_step));
+            messages.retain(|message| crosses_break(message, break_step));
             (!messages.is_empty()).then_some(Item::Sent(messages))
         })
     }
@@ -534,15 +553,16 @@ impl Recorder {
         let first_recent_key = self.items.keys().nth_back(RECENT_ITEMS).copied().unwrap_or(0);
         let is_in_flight =
             |item: &Item| matches!(item, Item::Sent(messages) if messages.iter().any(|message| message.end.is_none()));
-        let is_ever_shown = |item: &Item| is_shown(item, u64::MAX);
+        let is_ever_news = |item: &Item| has_news(item, u64::MAX);
         self.items
-            .retain(|&key, item| key >= first_recent_key || is_in_flight(item) || is_ever_shown(item));
+            .retain(|&key, item| key >= first_recent_key || is_in_flight(item) || is_ever_news(item));
         while self.items.len() > KEPT_ITEMS_MAX
             && let Some((_, item)) = self.items.pop_first()
         {
             apply_standing(&mut self.initial_standings, &item);
             self.forgotten_step = Some(item.at().step);
         }
+        self.causes.retain(|_, arrival| self.items.contains_key(&arrival.item));
         self.prune_at_len = self.items.len() + ITEMS_BETWEEN_PRUNES;
     }
 }
@@ -587,24 +607,19 @@ fn crosses_break(message: &Message, break_step: u64) -> bool {
         .is_none_or(|(end, fate)| end.step > break_step && fate != Fate::Lost)
 }
 
-/// Of the servers' replies from before a break, only those that are delayed or still change something get a row.
-fn needs_row_after(message: &Message, break_step: u64) -> bool {
-    let is_reply_to_server = message.to.server().is_some() && message.content.kind.is_reply();
-    !is_reply_to_server || message.is_delayed || message.matters_since.is_some_and(|since| since > break_step)
-}
-
-/// A broadcast is shown whole if one of its messages matters.
-fn is_shown(item: &Item, step: u64) -> bool {
-    let matters = |message: &Message| !message.is_routine || message.matters_since.is_some_and(|since| since <= step);
+/// Whether an item counts toward a diagram's length.
+fn has_news(item: &Item, step: u64) -> bool {
     match item {
-        Item::Sent(messages) => messages.iter().filter(|message| message.sent.step <= step).any(matters),
+        Item::Sent(messages) => messages
+            .iter()
+            .any(|message| message.sent.step <= step && message.is_news_at(step)),
         Item::Change(_) | Item::Band(_) => true,
     }
 }
 
 /// An item without what happened after a step. `None` if it is left out.
 fn as_known_at(item: &Item, step: u64) -> Option<Item> {
-    let mut item = is_shown(item, step).then(|| item.clone())?;
+    let mut item = has_news(item, step).then(|| item.clone())?;
     if let Item::Sent(messages) = &mut item {
         messages.retain(|message| message.sent.step <= step);
         for message in messages {

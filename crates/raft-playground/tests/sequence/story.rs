@@ -3,6 +3,8 @@
 //! A break is a `begin the diagram` after the first caption: the diagram starts anew there. The diagram is checked as
 //! rows of text, from top to bottom. A script that begins with `ELECTED` has three servers, led by S1.
 
+use raft_playground::model::MessageKind;
+
 use super::*;
 
 /// S1 is cut off with x=1, and loses that entry when it comes back.
@@ -155,4 +157,33 @@ fn the_footer_does_not_answer_a_question_with_the_rule() {
         rows.concat().contains("writes its vote to disk")
     };
     assert!(names_rule("say: Elected.") && !names_rule("ask: What is missing?"));
+}
+
+#[test]
+fn a_reply_that_waits_for_the_disk_belongs_to_its_own_request() {
+    // Several heartbeats arrive while the followers write the entry.
+    let script = format!(
+        "disk: 120 ms\nelection timeout: 1 to 2 s\n{ELECTED}then: write x=1 by c1 to S1\nwhen S1 has x=1: say: Done."
+    );
+    let sequence = sequence(&mut played(&script).unwrap());
+    let mut replies = sequence.messages().filter(|message| message.content.kind.is_reply());
+    let reply = replies.find(|reply| reply.content.index == Some(2)).unwrap();
+    let request = sequence
+        .messages()
+        .find(|message| Some(message.sent.nth) == reply.request)
+        .unwrap();
+    assert_eq!(
+        (request.to, request.content.kind),
+        (reply.from, MessageKind::Entries(1))
+    );
+}
+
+#[test]
+fn a_removed_leader_sends_one_last_heartbeat_before_it_steps_down() {
+    let rows = rows_of(&format!(
+        "options: announce-commit\n{ELECTED}then: remove S1\nwhen S1 stepped down: say: Gone."
+    ));
+    let commit = rows.iter().position(|row| row.contains("commits “remove S1”")).unwrap();
+    assert_in_order(&rows[commit..], &["S1 to S2 and S3: heartbeat", "S1: follower"]);
+    assert_eq!(rows[commit..].concat().matches("S3: heartbeat").count(), 1, "{rows:#?}");
 }

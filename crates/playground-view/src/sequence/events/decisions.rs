@@ -160,7 +160,6 @@ impl Listener {
                 .entry(server.id(), Index(index))
                 .is_some_and(|entry| matches!(entry.payload, Payload::Command(_)))
         };
-        self.recorder.arrival_matters(id);
         if let Some(first_write) = (first..=index.0).find(|&index| is_write(index)) {
             let entries = entries_of(world, id, first_write, index.0);
             self.add_fact(id, words::applies(entries), Layers::APPLYING);
