@@ -69,6 +69,15 @@ impl Symbol {
         Symbol::Stored,
     ];
 
+    /// What a crowded key leaves out, in this order. These have words nearby, or are rarely what a story is about.
+    pub const DISPENSABLE: [Symbol; 5] = [
+        Symbol::Tally,
+        Symbol::NoOp,
+        Symbol::Lost,
+        Symbol::NotDurable,
+        Symbol::Timer,
+    ];
+
     /// The symbol for a message that is not routine. Entries and clients' messages have labels instead.
     pub fn of_message(kind: MessageKind) -> Option<Symbol> {
         use MessageKind as M;

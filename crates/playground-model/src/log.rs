@@ -32,7 +32,7 @@ pub struct LogRow {
     pub progress: Option<ProgressView>,
     /// The state machine, sorted by key.
     pub state: Rc<[(Rc<str>, Rc<str>)]>,
-    /// The keys whose value is not the leader's, including those that only one of the two has. Without a leader, the
+    /// The keys whose value is not the leader's although both have applied equally many entries. Without a leader, the
     /// server that has applied the most takes its place.
     pub differing_keys: Rc<[Rc<str>]>,
     /// Whether the server is down, in which case `state` is empty.

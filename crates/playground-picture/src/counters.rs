@@ -120,10 +120,13 @@ impl Picture {
         let entry = self.entry_name(copies.entry.as_ref(), copies.index);
         match copies.outlook {
             Outlook::Committed | Outlook::Waiting if copies.is_stranded => self.stranded_note(scene, server),
-            Outlook::Committed => Note::new(
-                success_color(server),
-                [words::committed(&entry), words::key_committed()],
-            ),
+            Outlook::Committed => {
+                let mut wordings = vec![words::committed(&entry), words::key_committed()];
+                if let [group] = &copies.tally.groups[..] {
+                    wordings.insert(0, words::committed_with(&entry, group.count()));
+                }
+                Note::new(success_color(server), wordings)
+            }
             Outlook::OldTerm => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
             Outlook::Waiting => self.replication_note(&entry, copies),
         }

@@ -15,7 +15,7 @@ use super::message_glyphs::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
-use crate::palette::{INK, MUTED, NO_TERM, WIRE};
+use crate::palette::{INK, MUTED, NO_TERM, TERMS, WIRE};
 
 /// The space after each sign of an item, and between items.
 const GAP: f64 = 4.0;
@@ -85,7 +85,7 @@ impl Key {
             .sum()
     }
 
-    /// Draws the key in centered rows. If even the short wordings don't all fit, the last items are left out.
+    /// Draws the key in centered rows. If even the short wordings don't all fit, the least needed are left out.
     pub(super) fn marks(&self, area: Rect, font: Font) -> Vec<Mark> {
         let rows = self.balanced_rows(area, font);
         let height = area.height / rows.len() as f64;
@@ -116,7 +116,13 @@ impl Key {
                 }
             }
         }
-        self.fill_rows(area, Wording::Short, font)
+        let is_present = |symbol: &Symbol| self.present_symbols().any(|present| present == *symbol);
+        let Some(dropped) = Symbol::DISPENSABLE.into_iter().find(is_present) else {
+            return self.fill_rows(area, Wording::Short, font);
+        };
+        let mut shorter = self.clone();
+        shorter.absent.push(dropped);
+        shorter.balanced_rows(area, font)
     }
 
     fn present_symbols(&self) -> impl Iterator<Item = Symbol> {
@@ -160,7 +166,13 @@ impl Key {
         let mut glyphs: Vec<Glyph> = kinds.map(|&kind| self.message_sign(kind)).collect();
         match symbol {
             Symbol::Tally => glyphs.extend(self.tally_signs(wording, font)),
-            Symbol::Committed => glyphs.push(Glyph::Entry(entry(EntryState::Committed))),
+            // Two terms' colors show that the fill matters, not the color.
+            Symbol::Committed => glyphs.extend(TERMS[..2].iter().map(|term| {
+                Glyph::Entry(Chip {
+                    colors: [term.line, term.fill],
+                    ..Chip::blank(EntryState::Committed, ENTRY_WIDTH / 2.0, ENTRY_HEIGHT)
+                })
+            })),
             Symbol::Uncommitted => glyphs.push(Glyph::Entry(entry(EntryState::Uncommitted))),
             Symbol::NotDurable => glyphs.push(Glyph::Entry(entry(EntryState::NotDurable))),
             Symbol::Kept => glyphs.push(Glyph::Entry(entry(EntryState::Kept))),

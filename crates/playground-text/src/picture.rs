@@ -63,6 +63,7 @@ crate::texts! {
     /// Joint consensus. Each argument looks like `1/2`: the votes received and the votes needed.
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";
     committed(entry: &str) = "{entry} is committed", "{entry}已提交";
+    committed_with(entry: &str, copies) = "{entry} committed: {copies} {copies|copy|copies}", "{entry}已提交，{copies} 个副本";
     old_term(entry: &str) = "{entry} waits: it is from an old term", "{entry}来自旧任期，暂不提交";
     old_term_in_short = "old term: must wait", "旧任期，暂不提交";
     stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";

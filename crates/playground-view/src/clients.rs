@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use playground_model::{AnswerView, ClientView, Flaw, PendingCall, label};
+use raft_core::Payload;
 use raft_sim::{ClientId, Event, EventKind, Fact, Operation, Properties, RetryReason, Serial, Timeline, World, kv};
 
 use crate::queries::workload_clients;
@@ -43,22 +44,18 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
     views
 }
 
-/// What is wrong with an answer, if anything. A violated guarantee that names the call takes precedence over staleness.
+/// What is wrong with an answer, if anything. A violated guarantee takes precedence over staleness.
 fn flaw(world: &World, last: &LastAnswer) -> Option<Flaw> {
-    let violations = world.properties().into_iter().flat_map(Properties::violations);
-    for fact in violations.flat_map(|violation| &violation.facts) {
-        if fact.call() != Some((last.client, last.serial)) {
-            continue;
-        }
-        match fact {
-            // The answer is not linearizable.
-            Fact::Returned { .. } => return Some(Flaw::Wrong),
-            // The client was told that its write had succeeded, but a later leader lacks it.
-            Fact::Told { .. } if !is_applied_by_leader(world, last) => return Some(Flaw::Lost),
-            _ => {}
-        }
+    let violations = || world.properties().into_iter().flat_map(Properties::violations);
+    let is_this_answer =
+        |fact: &Fact| matches!(fact, Fact::Returned { .. }) && fact.call() == Some((last.client, last.serial));
+    if violations().flat_map(|violation| &violation.facts).any(is_this_answer) {
+        Some(Flaw::Wrong)
+    } else if violations().next().is_some() && is_lost_write(world, last) {
+        Some(Flaw::Lost)
+    } else {
+        last.is_stale.then_some(Flaw::Stale)
     }
-    last.is_stale.then_some(Flaw::Stale)
 }
 
 #[derive(Debug)]
@@ -213,9 +210,24 @@ pub(super) fn operation(timeline: &Timeline, client: ClientId, serial: Serial) -
     })
 }
 
-/// Whether the leader has applied the client's latest write. A retry can survive the loss of the acknowledged entry.
-fn is_applied_by_leader(world: &World, last: &LastAnswer) -> bool {
-    let state = world.leader().and_then(|leader| world.server(leader)?.state());
-    let mut sessions = state.iter().flat_map(|state| state.sessions().iter());
-    sessions.any(|(client, serial, _)| client == last.client && serial == last.serial)
+/// Whether the most up-to-date log lacks an acknowledged write. A state machine proves nothing, because it keeps a
+/// write whose entry is overwritten, but it is the only witness for a compacted log.
+fn is_lost_write(world: &World, last: &LastAnswer) -> bool {
+    let Some(server) = world.servers().iter().max_by_key(|server| server.log().last_position()) else {
+        return false;
+    };
+    let log = server.log();
+    let is_the_write = |client, serial| client == last.client && serial == last.serial;
+    let is_in_log = log.iter_from(log.first_index()).any(|(_, entry)| match &entry.payload {
+        Payload::Command(command) => is_the_write(command.client, command.serial),
+        Payload::NoOp | Payload::Configuration(_) => false,
+    });
+    let has_applied = |state: &kv::Store| {
+        state
+            .sessions()
+            .iter()
+            .any(|(client, serial, _)| is_the_write(client, serial))
+    };
+    let may_be_in_snapshot = log.base().index.0 > 0 && server.state().is_none_or(has_applied);
+    matches!(last.answer, AnswerView::Written(_)) && !is_in_log && !may_be_in_snapshot
 }

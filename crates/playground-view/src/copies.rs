@@ -11,7 +11,7 @@ use playground_model::{Copies, Effect, EffectKind, EntryState, Outlook, Tally, V
 use raft_core::{Configuration, Index, Node, NodeId, Payload};
 use raft_sim::{Victory, World, kv};
 
-use super::majorities::{can_answer, electorate, reach};
+use super::majorities::{can_answer, electorate};
 use super::queries::known_members;
 use super::tails::entry_view;
 
@@ -87,11 +87,13 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
         _ => entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
     };
 
-    // The page says that a stranded leader has no majority. The full tally of an entry that it committed earlier would
-    // seem to contradict that, so show the voters that it can reach instead.
+    // The headline counts the voters that the leader can reach. An old tally with more ticks would seem to contradict it.
+    let mut marks = tally.groups.iter().flat_map(|group| &group.marks);
+    let is_outdated =
+        marks.any(|mark| mark.state == VoteState::Granted && !can_answer(world, node.id(), NodeId(mark.from)));
     let is_stranded = leader.is_stranded();
-    if is_stranded && outlook == Outlook::Committed {
-        tally = reach(world, node);
+    if outlook == Outlook::Committed && (is_outdated || is_stranded) {
+        tally.groups.clear();
     }
 
     Some(Copies {

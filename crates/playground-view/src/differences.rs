@@ -38,15 +38,20 @@ pub(super) fn mark_differences(rows: &mut [LogRow], leader: u64, last: Option<&[
 }
 
 /// Records in each running server's row the keys whose values differ from the leader's. Without a leader, the reference
-/// is the server with the highest commit index. `last` holds the previous scene's rows.
+/// is the server with the highest commit index. A server that has applied more or fewer entries is not compared,
+/// because lagging is not wrong. `last` holds the previous scene's rows.
 pub(super) fn mark_states(rows: &mut [LogRow], leader: Option<u64>, last: &[LogRow]) {
     let reference = rows
         .iter()
         .max_by_key(|row| (Some(row.server) == leader, row.commit_index));
-    let Some(reference) = reference.map(|row| Rc::clone(&row.state)) else {
+    let Some((applied, reference)) = reference.map(|row| (row.commit_index, Rc::clone(&row.state))) else {
         return;
     };
-    for (nth, row) in rows.iter_mut().enumerate().filter(|(_, row)| !row.crashed) {
+    for (nth, row) in rows
+        .iter_mut()
+        .enumerate()
+        .filter(|(_, row)| !row.crashed && row.commit_index == applied)
+    {
         // Both states are lists of pairs, sorted by key.
         let has_key = |key: &Rc<str>| row.state.binary_search_by_key(&key, |(own, _)| own).is_ok();
         let changed_or_extra = row.state.iter().filter(|pair| reference.binary_search(pair).is_err());

@@ -4,11 +4,13 @@
 //! table *differs* where it disagrees with the leader's row. An entry's *verdict* is the sentence in its details that
 //! says whether it is committed, or what has happened to it.
 
+use playground_text::Lang;
 use playground_text::{logs, reasons};
 use raft_core::NodeId;
 use raft_playground::model::details::{Details, EntryDetails};
-use raft_playground::model::{LogRow, Scene, Selection};
+use raft_playground::model::{Flaw, LogRow, Scene, Selection};
 use raft_playground::session::{Action, Command, Config, Session};
+use raft_playground::view::ScenarioRun;
 
 use crate::controls::Controls;
 
@@ -74,13 +76,15 @@ fn minority_entries_differ_until_overwritten() {
     );
     assert_eq!(scene.logs.iter().filter(|row| agrees_with_leader(row)).count(), 4);
 
-    // The old leader misses the next write, so its state machine differs too.
+    // The old leader misses the next write, so its state machine lags. That is not wrong.
     session.update(Action::Write {
         key: "x".into(),
         value: "new".into(),
     });
     session.advance_us(SECOND_US);
-    assert!(row(&session.scene(), old_leader).differing_keys.contains(&"x".into()));
+    let scene = session.scene();
+    assert_ne!(row(&scene, old_leader).state, row(&scene, leader).state);
+    assert!(row(&scene, old_leader).differing_keys.is_empty());
 
     // Seeking back and forth makes no difference.
     let before = session.scene().logs.clone();
@@ -252,4 +256,27 @@ fn copies_of_a_write_say_that_only_the_first_takes_effect() {
     let details = selected_entry(&mut session);
     let committed = logs::stored_on_majority(5, 5);
     assert_eq!(details.verdict, logs::copy_of(committed, 2));
+}
+
+#[test]
+fn every_lost_write_stays_marked_and_so_do_the_values_that_it_leaves_behind() {
+    let script = "version: 2\ntitle: Lost\nservers: 3\nwithout: log-up-to-date\nelection timeout: 5 to 6 s\nleader: S1
+at 0 ms: isolate S3; write a=1 by c1 to S1; write b=1 by c2 to S1
+when S2 has a=1 and S2 has b=1: crash S1; rejoin S3; time out S3
+when S3 leads: write c=1 by c3 to S3; write d=1 by c4 to S3
++300 ms: say: S3 leads.
+then: time out S2
++300 ms: expect S2 leads; expect violated leader-completeness
+    say: S2 has applied the lost writes.";
+    let played = ScenarioRun::new(script).and_then(|run| run.finish(Lang::En));
+    let example = played.map_err(|why| why.text(Lang::En)).unwrap().example.into();
+    let mut session = Session::new(0);
+    session.update(Action::OpenExample { example, stop: 0 });
+    for (stop, follower) in [(0, 2), (1, 3)] {
+        session.update(Action::GoToStop(stop));
+        let scene = session.scene();
+        let flaws: Vec<_> = scene.clients.iter().map(|client| client.flaw).collect();
+        assert_eq!(flaws, [Some(Flaw::Lost), Some(Flaw::Lost), None, None]);
+        assert!(row(&scene, follower).differing_keys.contains(&"a".into()));
+    }
 }

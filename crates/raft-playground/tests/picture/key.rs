@@ -7,7 +7,7 @@ use raft_playground::session::{Action, Session};
 use raft_playground::view::library;
 
 #[test]
-fn every_example_with_up_to_five_servers_has_room_for_its_whole_key() {
+fn every_example_with_up_to_five_servers_has_room_for_its_key() {
     const LAPTOP: (f64, f64) = (838.0, 453.0);
     const ARTICLE: (f64, f64) = (670.0, 344.0);
     const PHONE: (f64, f64) = (382.0, 316.0);
@@ -22,8 +22,7 @@ fn every_example_with_up_to_five_servers_has_room_for_its_whole_key() {
             for size in [LAPTOP, ARTICLE, PHONE] {
                 let picture = Picture::new(&session.scene(), size, layers, lang);
                 let (mut wanted, meanings) = picture.measure_whole_key();
-                // A tally has its own words, so a phone's key can do without it.
-                wanted.retain(|&symbol| symbol != Symbol::Tally || size.0 > PHONE.0);
+                wanted.retain(|symbol| !Symbol::DISPENSABLE.contains(symbol) || size.0 > PHONE.0);
                 if picture.ring.seats.len() <= 5 && meanings < wanted.len() {
                     problems.push(format!("{id} in {lang:?} at {size:?}: {wanted:?}"));
                 }

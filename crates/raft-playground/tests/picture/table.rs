@@ -111,12 +111,12 @@ fn the_caption_after_a_repair_shows_how_far_next_index_went_back() {
 }
 
 #[test]
-fn a_value_that_a_follower_lacks_is_named() {
+fn a_follower_that_only_lags_is_not_marked() {
     let script =
         "servers: 3\nat 0 ms: time out S1\nwhen S1 has all matched: write x=1 by c1\nwhen S1 has x=1: say: Committed.";
     let table = table(script).unwrap();
     assert!(text(&row(&table, "S1")).ends_with("commitIndex x=1"), "{table:?}");
-    assert!(text(&row(&table, "S2")).ends_with("no x"), "{table:?}");
+    assert!(text(&row(&table, "S2")).ends_with("empty"), "{table:?}");
 }
 
 #[test]

@@ -50,11 +50,12 @@ fn legend_explains_a_write_and_a_partition() {
     session.update(Action::SeekTo { us: 1_000_000 });
     session.update(Action::WriteNext);
     session.update(Action::SeekTo { us: 2_000_000 });
+    assert!(ring_and_log_signs(&mut session).0.contains(&Sign::Majority));
     session.update(Action::Isolate { server: 1 });
     let (ring, logs) = ring_and_log_signs(&mut session);
     assert!(ring.contains(&Sign::Wall));
     assert!(!ring.contains(&Sign::Role(Role::Candidate)));
-    assert!(ring.contains(&Sign::Majority));
+    assert!(!ring.contains(&Sign::Majority), "the tally counted S1");
     assert!(ring.contains(&Sign::LinkCut));
     assert!(ring.contains(&Sign::Client));
     assert!(!ring.contains(&Sign::LinkSetAlone));

@@ -30,6 +30,7 @@ pub(super) const PICTURE: Table = &[
     ("saving_entry", saving_entry),
     ("own_copy_does_not_count", own_copy_does_not_count),
     ("committed", committed),
+    ("committed_with", committed_with),
     ("old_term", old_term),
     ("written", written),
     ("stranded", stranded),
@@ -147,6 +148,19 @@ fn committed(oracle: &Oracle, claim: &Claim) -> Conditions {
     let has_committed_something = oracle.now.commit_index(server).0 > 0;
     let is_committed_if_write = !is_write || first.is_some_and(|first| first.index <= oracle.now.commit_index(server));
     vec![has_committed_something, is_committed_if_write]
+}
+
+/// "x=1 committed: 3 copies". The leader counts only the servers that have acknowledged its commit index.
+fn committed_with(oracle: &Oracle, claim: &Claim) -> Conditions {
+    let are_acknowledged = oracle.now.node(claim.server()).is_some_and(|node| {
+        let followers = node
+            .leader_state()
+            .into_iter()
+            .flat_map(|leader| leader.progress.iter());
+        let matched = followers.filter(|(_, known)| known.match_index >= node.commit_index());
+        claim.number("copies") <= 1 + matched.count() as u64
+    });
+    [committed(oracle, claim), vec![are_acknowledged]].concat()
 }
 
 /// "x=1 waits: it is from an old term" (§5.4.2)

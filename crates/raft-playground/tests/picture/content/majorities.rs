@@ -108,7 +108,7 @@ fn a_stranded_leader_says_so_and_loses_its_entry() {
 fn a_write_that_was_retried_elsewhere_is_no_longer_called_stuck() {
     // Keep the partition long enough for the client to retry with the new leader.
     let mut session = after_start(&REPAIR.replace("500 ms: heal", "9 s: heal"), 3_000);
-    assert_says(&mut session, &["z=9 is committed", "no majority can reply"]);
+    assert_says(&mut session, &["z=9 committed: 3 copies", "no majority can reply"]);
 }
 
 /// A partition is drawn with walls if each group's servers are neighbors in the ring. Otherwise each cut link is

@@ -18,7 +18,13 @@ fn a_write_can_be_followed_from_the_client_and_back() {
     let mut session = after_start("at 320 ms: write z=9 by c1 to S2", 321);
     assert_says(
         &mut session,
-        &["write z=9", "C1 awaits z=9", "leader", "term 1", "x=3 is committed"],
+        &[
+            "write z=9",
+            "C1 awaits z=9",
+            "leader",
+            "term 1",
+            "x=3 committed: 5 copies",
+        ],
     );
 
     for text in [
@@ -26,7 +32,7 @@ fn a_write_can_be_followed_from_the_client_and_back() {
         "z=9: knows of 1 copy, needs 3",
         "has z=9",
         "z=9: knows of 2 copies, needs 3",
-        "z=9 is committed",
+        "z=9 committed: 3 copies",
         "z=9 written",
     ] {
         step_until(&mut session, text);
