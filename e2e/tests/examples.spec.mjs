@@ -251,12 +251,6 @@ isolated("a custom example is shared and saved with its captions", async ({ page
   await expect(guide(other)).toContainText("What about S3?");
 });
 
-test("a caption shows the entries it mentions when the logs are hidden", async ({ page }) => {
-  await page.goto("embed.html?example=commit-own-term-only&lang=en&speed=1&show=ring+guide+rules");
-  const playground = new Playground(page.locator("raft-playground"));
-  await playground.ready();
-  await expect(guide(playground).locator(".few-entries")).toContainText("x=1");
-});
 
 isolated("the link is shown as text when copying fails", async ({ page }) => {
   await page.addInitScript(() => {

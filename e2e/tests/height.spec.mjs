@@ -67,17 +67,3 @@ for (const width of [519, 520]) {
   });
 }
 
-test("a caption can show the log table instead of the diagram, at the same height", async ({ page }) => {
-  const tag = '<raft-playground example="divergence-and-repair" step="1"></raft-playground>';
-  await serveHost(page, `<main style="width: 680px">${tag}</main>`);
-  await page.goto("host.html");
-  const figure = page.locator("raft-playground");
-  await expect(figure.locator(".logs tbody tr")).toHaveCount(3);
-  await expect(figure.locator(".sequence")).toBeHidden();
-  const { height } = await figure.boundingBox();
-
-  await figure.evaluate((one) => one.setAttribute("step", "2"));
-  await expect(figure.locator(".sequence")).toBeVisible();
-  await expect(figure.locator(".logs")).toHaveCount(0);
-  expect((await figure.boundingBox()).height).toBeCloseTo(height, 0);
-});

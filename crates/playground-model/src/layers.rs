@@ -293,9 +293,9 @@ impl Layers {
         }
     }
 
-    /// Hides the disks and the leader's indexes, which the tour does not explain.
+    /// Hides the disks and the leader's indexes, which a newcomer has not met yet.
     #[must_use]
-    pub(crate) fn for_tour(self) -> Layers {
+    pub fn for_newcomers(self) -> Layers {
         Layers(self.0 & !(Layer::Progress | Layer::Details))
     }
 }

@@ -3,6 +3,8 @@
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
+use crate::sequence_options::PictureKind;
+
 /// The visible parts of a playground, as a bit set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct PartSet(pub u16);
@@ -36,6 +38,19 @@ impl PartSet {
 
     pub fn has(self, part: PartSet) -> bool {
         self.0 & part.0 == part.0
+    }
+
+    /// The picture with which a figure of these parts starts.
+    pub fn main_picture(self) -> PictureKind {
+        match (
+            self.has(PartSet::RING),
+            self.has(PartSet::SEQUENCE),
+            self.has(PartSet::LOGS),
+        ) {
+            (false, true, _) => PictureKind::Sequence,
+            (false, false, true) => PictureKind::Logs,
+            _ => PictureKind::Ring,
+        }
     }
 
     /// Whether there is a place for an example's captions.

@@ -48,15 +48,15 @@ pub struct SequenceOptions {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StopLook {
     /// The picture to show at this caption. The overrides below apply to that picture.
-    pub picture: StopPicture,
+    pub picture: PictureKind,
     pub layers: Option<Layers>,
     pub lifelines: Option<Vec<Actor>>,
     pub omissions: Option<Omissions>,
 }
 
-/// What a sequence diagram's figure shows at one caption.
+/// One of the three views of a moment. The default is that of a caption, which has a choice only in a diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum StopPicture {
+pub enum PictureKind {
     #[default]
     Sequence,
     Ring,

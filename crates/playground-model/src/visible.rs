@@ -18,7 +18,7 @@ impl Layers {
     #[must_use]
     pub fn for_scene(self, scene: &Scene) -> Layers {
         if scene.example.as_ref().is_some_and(OpenExample::is_tour) {
-            self.for_tour()
+            self.for_newcomers()
         } else {
             self
         }

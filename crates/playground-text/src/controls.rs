@@ -31,6 +31,8 @@ crate::texts! {
     /// The log's label for an entry without a command.
     no_op = "no-op", "空条目";
     term_key = "T = term", "T = 任期";
+    picture = "View", "视图";
+    ring = "Ring", "环形图";
     logs = "Logs", "日志";
     guarantees = "What Raft guarantees", "Raft 的保证";
     timeline = "Time", "时间";

@@ -16,9 +16,6 @@ crate::texts! {
     /// A client's label beside the ring.
     client(client) = "C{client}", "C{client}";
     entry(index) = "entry {index} in the logs", "日志中的条目 {index}";
-    /// If the logs are hidden, the entry is shown on the next line.
-    entry_below(index) = "entry {index}", "条目 {index}";
-    entries_below(indices: Vec<Text>) = "entries {indices}", "条目 {indices}";
     entries(indices: Vec<Text>) = "entries {indices} in the logs", "日志中的条目 {indices}";
     index(index) = "{index}", "{index}";
     think_first = "Think first, then continue.", "先想一想，再继续。";

@@ -79,13 +79,16 @@ fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lan
     // The operator needs a lifeline only if the diagram includes one of its requests to the leader.
     let is_shown_operator_request =
         |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
+    let mut options = sequence_options(scenario).expect("it was checked when the scenario was parsed");
+    // A story with clients is about their requests. An author's `hide:` line replaces this default.
+    options.omissions.no_ops |= scenario.presentation.hide.is_none() && !play.world.clients().is_empty();
     SequenceOptions {
         from_us,
         from_step: start.map(|start| start.step),
         breaks: breaks.iter().map(|moment| (moment.step, moment.at.0)).collect(),
         has_operator: play.recording.commands.iter().any(is_shown_operator_request),
         notes: play.notes.iter().map(|note| to_note(note, lang)).collect(),
-        ..sequence_options(scenario).expect("it was checked when the scenario was parsed")
+        ..options
     }
 }
 

@@ -8,9 +8,9 @@
 //! The scenario parser leaves their values as text, because only the page knows those words. In the header, the lines
 //! apply to the whole example. Below a caption, they apply to its *stop*, the moment at which the caption is shown.
 
-use playground_model::sequence_options::{SequenceOptions, StopLook, StopPicture};
+use playground_model::sequence_options::{PictureKind, SequenceOptions, StopLook};
 use playground_model::table::Omissions;
-use playground_model::{Actor, Layers, PartSet, Presentation};
+use playground_model::{Actor, Layer, Layers, PartSet, Presentation};
 use playground_text::{Text, problems};
 use raft_scenario::{Instruction, PageSetting, ParseError, Scenario, ScriptAction};
 use raft_sim::Config;
@@ -23,7 +23,9 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
     let header = &scenario.presentation;
     let show = parse_line(header.show.as_ref(), PartSet::parse)?;
     let omissions = parse_hide(scenario, header)?.unwrap_or_default();
-    let layers = parse_line(header.layers.as_ref(), Layers::parse)?;
+    let default = is_story_of_states(scenario).then(|| Layers::DEFAULT.with(Layer::States));
+    let parse_layers = |text: &str| default.unwrap_or(Layers::DEFAULT).changed_by(text);
+    let layers = parse_line(header.layers.as_ref(), parse_layers)?.or(default);
 
     // In a sequence diagram without a log table, `hide` applies only to the diagram. If the reader opens the table, it
     // is complete.
@@ -35,6 +37,12 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
         layers,
         omissions: if is_diagram { Omissions::default() } else { omissions },
     })
+}
+
+/// Whether the scenario has captions that were written for the ring or the table. They speak of logs and roles, so the
+/// sequence diagram has to show those too.
+fn is_story_of_states(scenario: &Scenario) -> bool {
+    !scenario.presentation.shows_sequence() && actions(scenario).any(|action| matches!(action, ScriptAction::Say(_)))
 }
 
 /// What a scenario says about its sequence diagram, as far as that is known without playing it.
@@ -57,7 +65,7 @@ pub(super) fn sequence_options(scenario: &Scenario) -> Result<SequenceOptions, P
 fn parse_stop_look(scenario: &Scenario, lines: &Lines) -> Result<StopLook, ParseError> {
     let header_layers = presentation(scenario)?.layers.unwrap_or(Layers::DEFAULT);
     Ok(StopLook {
-        picture: parse_line(lines.show.as_ref(), parse_picture)?.unwrap_or(StopPicture::Sequence),
+        picture: parse_line(lines.show.as_ref(), parse_picture)?.unwrap_or(PictureKind::Sequence),
         layers: parse_line(lines.layers.as_ref(), |text| header_layers.changed_by(text))?,
         lifelines: parse_lifelines(scenario, lines)?,
         omissions: parse_hide(scenario, lines)?,
@@ -73,11 +81,11 @@ fn parse_line<T>(
 }
 
 /// Parses a caption's `show` line. Unlike the header's, it names a single picture.
-fn parse_picture(text: &str) -> Result<StopPicture, Text> {
+fn parse_picture(text: &str) -> Result<PictureKind, Text> {
     match text.trim() {
-        "ring" => Ok(StopPicture::Ring),
-        "logs" => Ok(StopPicture::Logs),
-        "sequence" => Ok(StopPicture::Sequence),
+        "ring" => Ok(PictureKind::Ring),
+        "logs" => Ok(PictureKind::Logs),
+        "sequence" => Ok(PictureKind::Sequence),
         other => Err(problems::bad_step_picture(other, "show: ring")),
     }
 }

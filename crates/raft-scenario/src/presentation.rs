@@ -90,7 +90,7 @@ impl PageSetting {
 impl Presentation {
     pub(crate) const HEADINGS: [&str; 7] = ["names", "show", "layers", "hide", "image", "lifelines", "labels"];
 
-    pub(crate) fn shows_sequence(&self) -> bool {
+    pub fn shows_sequence(&self) -> bool {
         let mut parts = self.show.iter().flat_map(|show| show.words.split([' ', ',']));
         parts.any(|part| part == "sequence")
     }

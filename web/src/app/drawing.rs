@@ -176,7 +176,7 @@ impl App {
         self.player().watch(self.appearance.watched_layers(&scene));
         // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
-        let shows_sequence = self.appearance.shows_sequence(tab, &scene);
+        let shows_sequence = self.appearance.shows_sequence(tab);
         let has_toggled_sequence = self.player().show_sequence(shows_sequence);
         if has_toggled_sequence {
             scene = self.next_scene(Pace::Whole);

@@ -76,6 +76,10 @@ impl App {
                 self.appearance.has_countdowns = Some(is_on);
                 self.refresh(ctx, Pace::Whole);
             }
+            Intent::ChoosePicture(picture) => {
+                self.appearance.chosen_picture = Some(picture);
+                self.refresh(ctx, Pace::Whole);
+            }
             Intent::StartOver => script.notify("start-over", &()),
             Intent::ToggleLineDrawing => self.partitioning.is_drawing_mode = !self.partitioning.is_drawing_mode,
             // Moves the server to the partition's other side. `side` has one bit for each server.

@@ -9,7 +9,7 @@
 
 use playground_text::{Lang, share};
 use raft_playground::clip::{Clip, Look};
-use raft_playground::model::sequence_options::StopPicture;
+use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::model::{Layers, PartSet};
 use raft_playground::palette::Theme;
 use raft_playground::picture::svg::{Colors, Element};
@@ -48,16 +48,21 @@ impl App {
         // The full page shows every part, so its clip uses the parts that the example asks for. Any other
         // clip has the ring alone, or the logs alone if they are the only picture on screen.
         let (show, arrangement) = match scene.presentation().show {
+            _ if appearance.chosen_picture.is_some() && appearance.replacement.is_some() => {
+                (appearance.pictures(), Arrangement::of(appearance.pictures()))
+            }
             Some(show) if appearance.is_full_page => (show, Arrangement::of(show)),
             _ if Arrangement::of(appearance.show) == Arrangement::LogsOnly => (appearance.show, Arrangement::LogsOnly),
             _ => (appearance.show, Arrangement::RingOnly),
         };
-        let layers = match appearance.stop_picture {
-            // The current caption has replaced the sequence diagram, and may have layers of its own. A clip spans
-            // several captions, so it uses the example's layers.
-            StopPicture::Ring | StopPicture::Logs => scene.presentation().layers.unwrap_or(Layers::DEFAULT),
-            // The default, which also applies if there is no diagram.
-            StopPicture::Sequence => appearance.layers,
+        // A caption that replaces the diagram may have layers of its own, but a clip spans several captions.
+        let is_replaced = appearance
+            .stop_look(scene)
+            .is_some_and(|look| look.picture != PictureKind::Sequence);
+        let layers = if is_replaced {
+            scene.presentation().layers.unwrap_or(Layers::DEFAULT)
+        } else {
+            appearance.layers
         };
         let is_dark = appearance.is_dark();
         Look {
@@ -113,7 +118,7 @@ impl App {
             let (mut clip, look, _) = self.clip();
             let look = Look {
                 theme,
-                arrangement: Arrangement::of(show),
+                arrangement: Arrangement::of(self.appearance.pictures()),
                 has_captions: show.has_captions(),
                 ..look
             };
@@ -136,7 +141,7 @@ impl App {
                 Still::SIZE
             },
             arrangement: match purpose {
-                _ if !self.appearance.show.has(PartSet::RING) => Arrangement::LogsOnly,
+                _ if !self.appearance.pictures().has(PartSet::RING) => Arrangement::LogsOnly,
                 Purpose::Slide => Arrangement::Slide,
                 Purpose::Script | Purpose::Print => Arrangement::LogsBelow,
             },

@@ -21,6 +21,7 @@ use raft_playground::model::LogRow;
 use raft_playground::model::example::{Example, ExampleKind, OpenExample, Stop};
 use raft_playground::model::exercise::{ExerciseInput, Subject};
 use raft_playground::model::library::Library;
+use raft_playground::model::prose::plain;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -38,7 +39,7 @@ pub(crate) struct Props {
     pub(crate) guess: Option<usize>,
     /// All examples, if they are loaded.
     pub(crate) library: Option<Rc<Library>>,
-    /// The logs for an excerpt below the caption. `None` if the log table is visible, so that no excerpt is needed.
+    /// The logs for the tour's excerpt. `None` if the log table is visible, so that no excerpt is needed.
     pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether a lesson continues after this example.
     pub(crate) lesson_has_next: bool,
@@ -55,20 +56,14 @@ pub(crate) struct Props {
 pub(crate) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     let example = &open.example;
-    let has_choices = example.stops.iter().any(|stop| stop.choices().is_some());
     // `example.css` styles the panel by these classes.
     let class = classes!(
         "example",
         open.has_left.then_some("left"),
         open.is_tour().then_some("tour"),
-        has_choices.then_some("asks")
     );
     let has_text = open.stop().is_some() || open.answer.is_some();
-    let text_class = classes!(
-        "said",
-        has_text.then_some("told"),
-        shows_outcomes(open).then_some("compared")
-    );
+    let text_class = classes!("said", has_text.then_some("told"),);
     let searched_question = open.answer.and_then(|index| example.questions.get(index));
     html! {
         <section {class} role="tabpanel" aria-label={words::example().text(ui.locale)}>
@@ -87,11 +82,15 @@ pub(crate) fn view(props: &Props) -> Html {
                         { question_and_answer(question, ui.locale) }
                     }
                     <div aria-live="polite">if props.subtitle.is_none() { { caption(props) } }</div>
+                    if props.subtitle.is_none() && open.reached == example.stops.len() {
+                        { conclusions(props) }
+                    }
                 }
                 if let Some(subtitle) = &props.subtitle {
                     <p class="subtitle">{ subtitle.clone() }</p>
                 }
             </div>
+            { room_for_captions(example, searched_question, ui.locale) }
             // Outside the scrolling area, so that it is always visible.
             if let Some(news) = &props.news {
                 <p class="task">{ news.text(ui.locale) }</p>
@@ -101,6 +100,35 @@ pub(crate) fn view(props: &Props) -> Html {
             { navigation::view(props) }
         </section>
     }
+}
+
+/// Invisible copies of all captions, on top of each other. On a phone, they make the panel as tall as the longest one,
+/// so that the ring can have the rest and never moves.
+fn room_for_captions(example: &Example, searched: Option<&(Rc<str>, Rc<str>)>, locale: Locale) -> Html {
+    let line = |text: &str| html! { <p data-text={plain(text, locale.names)} /> };
+    let choice = |text: &Rc<str>| html! { <i data-text={plain(text, locale.names)} /> };
+    let copy = |(index, stop): (usize, &Stop)| {
+        let question = example.stops[..index].last();
+        let verdict = question.and_then(longest_verdict).map(|verdict| verdict.text(locale));
+        html! {
+            <div class={stop.is_question.then_some("asks")}>
+                if let (0, Some((question, answer))) = (index, searched) { { line(question) }{ line(answer) } }
+                <b>{ verdict.as_deref().map(line) }</b>
+                { for stop.text.lines().map(line) }
+                { for stop.choices().into_iter().flat_map(|(choices, _)| choices).map(choice) }
+            </div>
+        }
+    };
+    html! { <div class="room" aria-hidden="true">{ for example.stops.iter().enumerate().map(copy) }</div> }
+}
+
+fn longest_verdict(question: &Stop) -> Option<Text> {
+    let (choices, right) = question.choices()?;
+    let wrong = choices.iter().filter(|choice| **choice != choices[right]);
+    Some(practice::wrong(
+        wrong.max_by_key(|choice| choice.len())?,
+        &choices[right],
+    ))
 }
 
 /// A button for each step, followed by the buttons that leave the example.
@@ -133,6 +161,22 @@ pub(super) fn button(class: Option<&'static str>, label: &Text, intent: impl Int
     html! { <button {class} onclick={ui.click(intent)}>{ label.text(ui.locale) }</button> }
 }
 
+pub(super) fn back_button(open: &OpenExample, ui: &Ui) -> Html {
+    // While the example plays toward the next step, Back returns to the one that was just left.
+    let back_step = if open.is_running {
+        open.reached
+    } else {
+        open.reached.saturating_sub(1)
+    };
+    // Step 1 is stop 0. There is no step 0, so Back is then disabled.
+    let back = back_step.checked_sub(1).map(|stop| ui.click(Action::GoToStop(stop)));
+    html! {
+        <button aria-disabled={back.is_none().then_some("true")} onclick={back}>
+            { words::back().text(ui.locale) }
+        </button>
+    }
+}
+
 pub(super) fn replay_button(open: &OpenExample, ui: &Ui) -> Html {
     let name = words::replay_step().text(ui.locale);
     html! {
@@ -146,35 +190,40 @@ pub(super) fn replay_button(open: &OpenExample, ui: &Ui) -> Html {
     }
 }
 
-/// Whether the table of outcomes is shown. An example about one of Raft's rules ends with this table, which compares
-/// the same history with the rule off and on.
-fn shows_outcomes(open: &OpenExample) -> bool {
-    open.reached == open.example.stops.len() && !open.example.outcomes.is_empty()
+/// What follows the last caption. The example's answers open one at a time.
+fn conclusions(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    let questions = open.example.questions.iter().enumerate();
+    html! {
+        <>
+            { outcomes_table(&open.example, ui.locale) }
+            if !props.is_in_article {
+                { for questions.filter(|(index, _)| open.answer != Some(*index)).map(|(_, (question, answer))| html! {
+                    <details class="answer" name="answer">
+                        <summary>{ prose(question, ui.locale) }</summary>
+                        <p>{ prose(answer, ui.locale) }</p>
+                    </details>
+                }) }
+                { course_summary(props) }
+            }
+        </>
+    }
 }
 
-/// The stop's caption. The last stop also answers the example's questions.
+/// The stop's caption.
 fn caption(props: &Props) -> Html {
     let Props { open, ui, logs, .. } = props;
-    let is_last = open.reached == open.example.stops.len();
-    let shows_outcomes = shows_outcomes(open);
     let Some(stop) = open.stop() else {
         return opening_question(open, ui.locale);
     };
 
-    // What the caption points at. The table of outcomes includes the logs, so it replaces the entries.
-    let entries: &[u64] = if shows_outcomes { &[] } else { &stop.entries };
-    let is_log_table_visible = logs.is_none();
-    let look_at = if open.is_tour() || shows_outcomes {
-        None
+    let (look_at, excerpt_logs) = if open.is_tour() {
+        (None, logs.as_ref())
     } else {
-        describe_targets(stop, entries, is_log_table_visible)
+        (describe_targets(stop), None)
     };
-    let is_about_entries = open.is_tour() || !entries.is_empty();
-    let excerpt_logs = if is_about_entries { logs.as_ref() } else { None };
 
     let asks_without_choices = stop.is_question && stop.choices().is_none();
-    let questions = open.example.questions.iter().enumerate();
-    let other_questions = questions.filter(|(index, _)| open.answer != Some(*index));
 
     html! {
         <>
@@ -190,20 +239,13 @@ fn caption(props: &Props) -> Html {
                 <p class="look">{ words::empty_entry().text(ui.locale) }</p>
             }
             if let Some(look_at) = look_at {
-                <p class="look">{ look_at.text(ui.locale) }</p>
+                <p class="unseen">{ look_at.text(ui.locale) }</p>
             }
             if let Some(logs) = excerpt_logs {
-                { few_entries::view(logs, entries, ui.locale) }
+                { few_entries::view(logs, &stop.entries, ui.locale) }
             }
             if asks_without_choices {
                 <p class="think">{ words::think_first().text(ui.locale) }</p>
-            }
-            if is_last {
-                { outcomes_table(&open.example, ui.locale) }
-            }
-            if is_last && !props.is_in_article {
-                { for other_questions.map(|(_, question)| question_and_answer(question, ui.locale)) }
-                { course_summary(props) }
             }
         </>
     }
@@ -286,22 +328,15 @@ fn outcomes_table(example: &Example, locale: Locale) -> Html {
     }
 }
 
-/// "Look at S1, S3 and entries 3 and 4 in the logs." If the logs are hidden, the entries are shown below this text.
-fn describe_targets(stop: &Stop, entries: &[u64], is_log_table_visible: bool) -> Option<Text> {
+/// The picture's highlights in words, for screen readers: "Look at S1, S3 and entry 3 in the logs."
+fn describe_targets(stop: &Stop) -> Option<Text> {
     let servers = stop.servers.iter().map(|&server| story::server(server));
     let clients = stop.clients.iter().map(|&client| words::client(client));
-    let entries = name_entries(entries, is_log_table_visible);
+    let entries = match stop.entries[..] {
+        [] => None,
+        [index] => Some(words::entry(index)),
+        _ => Some(words::entries(stop.entries.iter().copied().map(words::index).collect())),
+    };
     let targets: Vec<Text> = servers.chain(clients).chain(entries).collect();
     (!targets.is_empty()).then(|| words::look_at(targets))
-}
-
-fn name_entries(indexes: &[u64], is_log_table_visible: bool) -> Option<Text> {
-    let list = || -> Vec<Text> { indexes.iter().map(|&index| words::index(index)).collect() };
-    match *indexes {
-        [] => None,
-        [index] if is_log_table_visible => Some(words::entry(index)),
-        [index] => Some(words::entry_below(index)),
-        _ if is_log_table_visible => Some(words::entries(list())),
-        _ => Some(words::entries_below(list())),
-    }
 }

@@ -9,10 +9,11 @@
 use playground_text::{Text, cluster, controls, examples as words};
 use raft_playground::model::Scene;
 use raft_playground::model::example::OpenExample;
+use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use super::example;
+use super::{example, picture_switch};
 use crate::menus::controls::{HEAL, PLAY_OR_PAUSE};
 use crate::ui::{Intent, Part, Ui};
 
@@ -29,6 +30,8 @@ pub(crate) struct Props {
     pub(crate) left_stop: Option<usize>,
     /// Whether links are cut, and no other button heals them.
     pub(crate) needs_heal: bool,
+    /// The picture on screen, if the reader can choose another.
+    pub(crate) picture: Option<PictureKind>,
     pub(crate) ui: Ui,
 }
 
@@ -77,6 +80,7 @@ pub(crate) fn view(props: &Props) -> Html {
     html! {
         <div class="figure-row" part={(!has_controls).then_some("invitation")}>
             <div class="lead">
+                { props.picture.map(|picture| picture_switch::view(picture, ui)) }
                 <div class="prompt" part="invitation">{ prompt(props) }</div>
                 if props.needs_heal {
                     <button class="lone-heal" part="invitation" onclick={HEAL.on_click(ui)}>
@@ -188,20 +192,10 @@ fn step_buttons(open: &OpenExample, ui: &Ui) -> Html {
         (words::start_over(), Action::GoToStop(0))
     };
 
-    // While the example plays toward the next step, Back returns to the one that was just left.
-    let back_step = if open.is_running {
-        open.reached
-    } else {
-        open.reached.saturating_sub(1)
-    };
-    // Step 1 is stop 0. There is no step 0, so Back is then disabled.
-    let back = back_step.checked_sub(1).map(|stop| ui.click(Action::GoToStop(stop)));
     html! {
         <div class="buttons">
             if open.steps() > 1 {
-                <button aria-disabled={back.is_none().then_some("true")} onclick={back}>
-                    { words::back().text(ui.locale) }
-                </button>
+                { example::back_button(open, ui) }
                 <span>{ words::step_in_short(open.reached.max(1) as u64, open.steps() as u64).text(ui.locale) }</span>
             }
             <button class="primary" onclick={ui.click(action)}>{ forward.text(ui.locale) }</button>

@@ -7,10 +7,12 @@ use std::rc::Rc;
 
 use playground_text::{Text, controls, examples, properties as words, rules, sequence};
 use raft_playground::layout::Frame;
+use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::model::{Property, Selection};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
+use super::picture_switch;
 use crate::ui::{Intent, Part, Tab, Ui, dom};
 
 #[derive(PartialEq)]
@@ -32,6 +34,8 @@ pub(crate) struct Props {
     pub(crate) has_violation: bool,
     /// The component that renders [`verdict`].
     pub(crate) verdict: Part,
+    /// The picture on screen, if the reader can choose another.
+    pub(crate) picture: Option<PictureKind>,
     pub(crate) ui: Ui,
 }
 
@@ -54,6 +58,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     html! {
         <div class={classes!("tabs", (props.tab == Tab::Start).then_some("at-start"))}>
+            { props.picture.map(|picture| picture_switch::view(picture, ui)) }
             <div
                 role="tablist"
                 aria-label={controls::guide().text(ui.locale)}
@@ -87,6 +92,7 @@ fn is_offered(tab: Tab, props: &Props) -> bool {
         Tab::Start => props.has_first_steps && props.example.is_none(),
         Tab::Example => props.example.is_some(),
         Tab::Story => true,
+        Tab::Logs | Tab::Sequence if props.picture.is_some() => false,
         Tab::Logs => needs_logs_tab,
         // This tab gives way to the Logs tab on the first screen, and to the open Rules tab in a narrow layout.
         Tab::Sequence => match props.tab {
@@ -101,7 +107,7 @@ fn is_offered(tab: Tab, props: &Props) -> bool {
 /// Whether the bar has room for the Rules tab. Without the tab, the rules can still be opened from a menu.
 fn has_room_for_rules(props: &Props) -> bool {
     // The verdict names a violated guarantee. Only a large layout, one that always shows the logs, fits both.
-    let verdict_needs_room = props.has_violation && !props.frame.has_logs;
+    let verdict_needs_room = props.has_violation && (!props.frame.has_logs || props.picture.is_some());
     match props.tab {
         Tab::Rules => true,
         // The first screen has as few controls as possible.

@@ -95,7 +95,7 @@ fn content(props: &Props, library: &Library) -> Html {
                 { search_results(props, &found) }
             }
             if found.is_empty() {
-                { for library.chapters.iter().map(|chapter| chapter_section(props, chapter)) }
+                { for library.chapters.iter().enumerate().map(|(nth, chapter)| section(props, chapter, nth == 0)) }
                 <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.locale)}>
                     { first_steps::comparison().text(props.ui.locale) }
                 </a>
@@ -106,7 +106,7 @@ fn content(props: &Props, library: &Library) -> Html {
 
 /// A chapter as a collapsible list. The puzzle chapter also counts the solved puzzles, and ends with buttons for
 /// managing solutions.
-fn chapter_section(props: &Props, chapter: &Chapter) -> Html {
+fn section(props: &Props, chapter: &Chapter, starts_open: bool) -> Html {
     let ui = &props.ui;
     let examples = &chapter.examples;
     let is_puzzle_chapter = examples.iter().all(|example| example.puzzle().is_some());
@@ -121,7 +121,7 @@ fn chapter_section(props: &Props, chapter: &Chapter) -> Html {
         count.to_string()
     };
     html! {
-        <details name="chapter">
+        <details name="chapter" open={starts_open}>
             <summary>{ chapter.title.to_string() }<small>{ count_label }</small></summary>
             <>{ for examples.iter().map(|example| example_button(props, example, None)) }</>
             if is_puzzle_chapter {

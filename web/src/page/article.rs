@@ -71,6 +71,7 @@ fn invitation(page: &Page) -> Option<Part> {
         controls: Controls::None,
         can_start_over: page.has_acted,
         left_stop: None,
+        picture: None,
         needs_heal: page.needs_heal_button(),
         ui: page.ui.clone(),
     };

@@ -2,15 +2,14 @@
 //! and one row of controls.
 //!
 //! The element's `show` attribute chooses the picture: the ring of servers, the log table, the sequence diagram, or
-//! several of them. An example can replace the diagram with the ring or the table for one caption (`stop_picture`).
+//! several of them. The reader or a caption can replace them with another picture, which gets the same room.
 //!
 //! A figure *has steps* if it shows an example's captions. Its controls are then Back and Next. If the reader changes
 //! the cluster, they have *left* the example, and get the cluster's controls instead.
 //!
 //! A [`Part`] is a view function together with its properties. The default one renders nothing.
 
-use raft_playground::model::example::OpenExample;
-use raft_playground::model::sequence_options::StopPicture;
+use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::model::{Layer, PartSet};
 use raft_playground::picture::sequence::is_numbered_live;
 use raft_playground::view::narration;
@@ -31,7 +30,7 @@ pub(super) fn classes(page: &Page) -> Classes {
         show.has(PartSet::RING).then_some("has-ring"),
         show.has(PartSet::LOGS).then_some("has-logs"),
         show.has(PartSet::SEQUENCE).then_some("has-sequence"),
-        (page.appearance.stop_picture != StopPicture::Sequence).then_some("replaces-sequence"),
+        page.appearance.replacement.map(|_| "replaced"),
         show.has(PartSet::TIME).then_some("has-time"),
         show.has(PartSet::CONTROLS).then_some("has-controls"),
         has_steps(page).then_some("has-steps"),
@@ -44,40 +43,28 @@ pub(super) fn view(page: &Page) -> Html {
     let show = page.appearance.show;
     let has_timeline =
         show.has(PartSet::TIME) || (show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layer::FigureTimeline));
-    let picture = page.appearance.stop_picture;
-    let has_ring = show.has(PartSet::RING) || picture == StopPicture::Ring;
-    let table_replaces_diagram = picture == StopPicture::Logs && !show.has(PartSet::LOGS);
+    let replacement = page.appearance.replacement;
+    let pictures = page.appearance.pictures();
+    let part_if = |is_shown: bool, part: fn(&Page) -> Part| if is_shown { part(page) } else { Part::default() };
     html! {
         <>
             // The stage is the ring. It gets no row of actions, because those are in the control row.
-            if has_ring { { page.stage(Html::default()) } }
-            if table_replaces_diagram {
+            if pictures.has(PartSet::RING) { { page.stage(Html::default()) } }
+            if replacement == Some(PictureKind::Logs) {
                 <div class="table-instead">
                     { parts::logs(page).html() }
                     if page.appearance.layers.has(Layer::Key) { { table_key(page).html() } }
                 </div>
             }
-            if show.has(PartSet::LOGS) { { parts::logs(page).html() } }
-            if has_table_key(page) { { table_key(page).html() } }
-            if show.has(PartSet::SEQUENCE) { { parts::sequence(page).html() } }
+            { part_if(replacement.is_none() && show.has(PartSet::LOGS), parts::logs).html() }
+            { part_if(replacement.is_none() && has_table_key(page), table_key).html() }
+            { part_if(pictures.has(PartSet::SEQUENCE), parts::sequence).html() }
             if show.has(PartSet::GUARANTEES) { <div class="tabs">{ parts::guide::verdict(page).html() }</div> }
             if show.has_captions() { { caption(page).html() } }
             { control_row(page).unwrap_or_default().html() }
             { page.open_panels() }
             { if has_timeline { page.transport().html() } else { Part::default().html() } }
         </>
-    }
-}
-
-/// Renders only the caption and its buttons. The full-page layout shows them with its sequence diagram, as long as the
-/// reader has not left the example.
-pub(super) fn steps(page: &Page) -> Html {
-    let is_followed = page.scene.example.as_ref().is_some_and(OpenExample::is_followed);
-    html! {
-        if is_followed && has_steps(page) {
-            { caption(page).html() }
-            { control_row(page).unwrap_or_default().html() }
-        }
     }
 }
 
@@ -107,7 +94,7 @@ fn guess(page: &Page) -> Option<usize> {
 fn caption(page: &Page) -> Part {
     let props = caption::Props {
         open: page.scene.example.clone(),
-        is_numbered: page.scene.sequence.is_some() && is_numbered_live(page.appearance.layers),
+        is_numbered: page.appearance.show.has(PartSet::SEQUENCE) && is_numbered_live(page.appearance.layers),
         headline: parts::headline(page),
         subtitle: parts::subtitle(page),
         ui: page.ui.clone(),
@@ -137,6 +124,7 @@ fn control_row(page: &Page) -> Option<Part> {
             .filter(|_| has_left_steps(page))
             .map(|open| open.reached.saturating_sub(1)),
         needs_heal,
+        picture: page.switchable_picture(),
         ui: page.ui.clone(),
     };
     Some(Part::new(figure_row::view, props))

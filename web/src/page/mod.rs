@@ -29,6 +29,7 @@ use std::rc::Rc;
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
 use raft_playground::model::example::ExampleKind;
 use raft_playground::model::library::Library;
+use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::model::{Layer, Layers, LinkView, PartSet, Scene, ServerView, Target};
 use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
@@ -38,7 +39,7 @@ use crate::guide::{first_steps, tabs, trace};
 use crate::menus::controls::RowState;
 use crate::menus::{actions, header};
 use crate::page::panels::Panels;
-use crate::page::state::{Appearance, SecondPicture};
+use crate::page::state::Appearance;
 use crate::ring;
 use crate::ring::partition_line::Partitioning;
 use crate::time::{lanes, transport};
@@ -72,9 +73,15 @@ impl Page<'_> {
         self.appearance.shown_tab(self.panels, self.scene)
     }
 
-    /// What the whole layout shows in addition to the ring: the logs or a sequence diagram.
-    fn second_picture(&self) -> Option<SecondPicture> {
-        self.appearance.second_picture(self.tab(), self.scene)
+    fn has_logs_below(&self) -> bool {
+        self.appearance.has_logs_below(self.tab(), self.scene)
+    }
+
+    /// The picture on screen, if the reader can choose another.
+    fn switchable_picture(&self) -> Option<PictureKind> {
+        self.appearance
+            .offers_pictures(self.scene)
+            .then(|| self.appearance.main_picture())
     }
 
     fn shows_logs(&self) -> bool {
@@ -82,6 +89,9 @@ impl Page<'_> {
     }
 
     fn table_layers(&self) -> Layers {
+        if self.appearance.is_full_page && self.tab() == Tab::Start {
+            return self.appearance.layers.for_newcomers().with(Layer::Values);
+        }
         self.appearance.layers.for_scene(self.scene)
     }
 
@@ -96,9 +106,10 @@ impl Page<'_> {
         !needs_panel && !show.has(PartSet::RULES) && self.panels.current_lesson().is_none()
     }
 
-    /// Whether a figure's log table has no ring beside it.
+    /// Whether the log table has no ring beside it.
     fn is_lone_table(&self) -> bool {
-        !self.appearance.show.has(PartSet::RING) && self.fits_figure()
+        self.appearance.replacement == Some(PictureKind::Logs)
+            || (!self.appearance.show.has(PartSet::RING) && self.fits_figure())
     }
 
     fn is_captioned_figure(&self) -> bool {
@@ -175,7 +186,7 @@ impl Page<'_> {
     fn whole_layout(&self) -> Html {
         let tab = self.tab();
         let tabs = self.tab_bar_props(tab);
-        let logs = (self.shows_logs() || tab == Tab::Logs).then(|| parts::logs(self));
+        let logs = (self.has_logs_below() || tab == Tab::Logs).then(|| parts::logs(self));
         let has_buttons = true;
         html! {
             <>
@@ -183,10 +194,7 @@ impl Page<'_> {
                 { Part::new(tabs::view, tabs).html() }
                 { self.guide(tab).html() }
                 if tab == Tab::Sequence {
-                    <div class="sequence-tab">{ parts::sequence(self).html() }{ figure::steps(self) }</div>
-                }
-                if self.second_picture() == Some(SecondPicture::Sequence) {
-                    <div class="sequence-below">{ parts::sequence(self).html() }</div>
+                    <div class="sequence-tab">{ parts::sequence(self).html() }</div>
                 }
                 { logs.unwrap_or_default().html() }
                 // `web/teaching/editor.js` fills this in.
@@ -205,6 +213,7 @@ impl Page<'_> {
             frame,
             has_first_steps: self.appearance.is_full_page,
             example: self.example_tab_label(),
+            picture: self.switchable_picture(),
             has_rules: scene.trace.is_none(),
             has_script: self.is_editing() && !frame.has_editor_column,
             is_editing: self.is_editing(),
@@ -225,8 +234,35 @@ impl Page<'_> {
         }
     }
 
-    /// The ring, with the row of actions below it.
+    /// The ring, with the row of actions below it. On the whole page, an example's other pictures go here too.
     fn stage(&self, actions: Html) -> Html {
+        let is_whole = self.appearance.show == PartSet::ALL;
+        let picture = if is_whole {
+            self.appearance.main_picture()
+        } else {
+            PictureKind::Ring
+        };
+        let has_logs = is_whole && self.appearance.has_logs_on_stage(self.scene);
+        let other = match picture {
+            PictureKind::Sequence => parts::sequence(self),
+            _ if has_logs => parts::logs(self),
+            _ => Part::default(),
+        };
+        let class = classes!(
+            "stage",
+            (has_logs && picture == PictureKind::Ring).then_some("with-table")
+        );
+        html! {
+            <section {class} tabindex="-1" role="group" aria-label={controls::cluster().text(self.ui.locale)}>
+                if picture == PictureKind::Ring { { self.ring() } }
+                { other.html() }
+                { parts::zone_bar(self).unwrap_or_default().html() }
+                { actions }
+            </section>
+        }
+    }
+
+    fn ring(&self) -> Html {
         let Page { scene, ui, servers, .. } = *self;
         let class = classes!("picture", self.partitioning.is_drawing_mode.then_some("draws"));
         let ring = self.ring_props();
@@ -238,19 +274,15 @@ impl Page<'_> {
         };
 
         html! {
-            <section class="stage" tabindex="-1" role="group" aria-label={controls::cluster().text(ui.locale)}>
-                <div {class}>
-                    { Part::new(ring::view, ring).html() }
-                    { parts::partition_line(self).html() }
-                    { Part::new(ring::upper_layers, upper_layers).html() }
-                    { parts::clients(self).unwrap_or_default().html() }
-                    if self.partitioning.is_drawing_mode {
-                        <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.locale) }</p>
-                    }
-                </div>
-                { parts::zone_bar(self).unwrap_or_default().html() }
-                { actions }
-            </section>
+            <div {class}>
+                { Part::new(ring::view, ring).html() }
+                { parts::partition_line(self).html() }
+                { Part::new(ring::upper_layers, upper_layers).html() }
+                { parts::clients(self).unwrap_or_default().html() }
+                if self.partitioning.is_drawing_mode {
+                    <p class="draw-hint" role="status">{ cluster::draw_line_now().text(ui.locale) }</p>
+                }
+            </div>
         }
     }
 

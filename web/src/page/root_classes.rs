@@ -3,13 +3,12 @@
 //! The style sheets cannot see the scene, so these classes tell them the layout, the current modes, which button to
 //! highlight and which marks to hide. The layout must be the one that [`Page::view`] renders.
 
-use raft_playground::model::sequence_options::StopPicture;
 use raft_playground::model::{Layer, PartSet};
 use yew::prelude::*;
 
-use super::{Page, article, figure, state};
+use super::{Page, article, figure};
 use crate::guide::{first_steps, goals};
-use crate::page::state::{Appearance, SecondPicture};
+use crate::page::state::Appearance;
 use crate::ui::Tab;
 
 impl Page<'_> {
@@ -20,7 +19,8 @@ impl Page<'_> {
                 if frame.is_wide { "wide" } else { "tall" },
                 frame.is_low.then_some("low"),
                 (frame.is_wide && !frame.has_logs).then_some("short"),
-                self.second_picture_classes(),
+                self.has_logs_below().then_some("logs-below"),
+                self.appearance.offers_pictures(self.scene).then_some("with-example"),
             )
         } else if self.fits_figure() {
             figure::classes(self)
@@ -39,17 +39,6 @@ impl Page<'_> {
             hidden_layer_classes(self),
             self.scene.trace.is_some().then_some("trace"),
         )
-    }
-
-    fn second_picture_classes(&self) -> Option<&'static str> {
-        let replaces_sequence =
-            self.tab() == Tab::Example && state::caption_picture(self.scene) != StopPicture::Sequence;
-        Some(match self.second_picture()? {
-            // The logs stand in for the diagram. `with-sequence` keeps the caption's height, so its buttons don't move.
-            SecondPicture::Logs if replaces_sequence => "logs-below with-sequence",
-            SecondPicture::Logs => "logs-below",
-            SecondPicture::Sequence => "with-sequence",
-        })
     }
 
     /// The CSS class that positions the editor, if the editor is visible.

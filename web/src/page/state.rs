@@ -12,8 +12,8 @@
 
 use playground_text::Lang;
 use raft_playground::layout::Frame;
-use raft_playground::model::example::OpenExample;
-use raft_playground::model::sequence_options::{StopLook, StopPicture};
+use raft_playground::model::example::{ExampleKind, OpenExample};
+use raft_playground::model::sequence_options::{PictureKind, StopLook};
 use raft_playground::model::table::Omissions;
 use raft_playground::model::{Layer, Layers, PartSet, Presentation, Scene};
 use raft_playground::picture::Still;
@@ -39,8 +39,10 @@ pub(crate) struct Appearance {
     pub(crate) layers: Layers,
     /// What the author has left out of the log table.
     pub(crate) omissions: Omissions,
-    /// What the current caption shows in the place of a figure's sequence diagram.
-    pub(crate) stop_picture: StopPicture,
+    /// The picture that the reader has chosen.
+    pub(crate) chosen_picture: Option<PictureKind>,
+    /// The picture that takes the place of those in `show`, if the reader or the script wants another one.
+    pub(crate) replacement: Option<PictureKind>,
     pub(crate) is_full_page: bool,
     pub(crate) is_readonly: bool,
     pub(crate) is_lecture: bool,
@@ -68,7 +70,8 @@ impl Appearance {
             show: options.presentation.show.unwrap_or(PartSet::ARTICLE),
             layers: options.presentation.layers.unwrap_or(Layers::DEFAULT),
             omissions: Omissions::default(),
-            stop_picture: StopPicture::Sequence,
+            chosen_picture: None,
+            replacement: None,
             is_full_page: options.full_page,
             is_readonly: options.readonly,
             is_lecture: false,
@@ -81,6 +84,28 @@ impl Appearance {
     /// Whether the element's attributes choose the parts, which overrides the example's choice.
     pub(crate) fn has_own_parts(&self) -> bool {
         self.requested.show.is_some()
+    }
+
+    /// Whether the reader can switch pictures: in a figure without a `show` attribute, or in an example on the page.
+    pub(crate) fn offers_pictures(&self, scene: &Scene) -> bool {
+        match &scene.example {
+            Some(open) => open.kind == ExampleKind::Plain && (self.is_full_page || !self.has_own_parts()),
+            None => !self.has_own_parts() && scene.trace.is_none(),
+        }
+    }
+
+    pub(crate) fn main_picture(&self) -> PictureKind {
+        self.replacement.unwrap_or(self.show.main_picture())
+    }
+
+    /// The parts among which to look for the pictures that are on screen.
+    pub(crate) fn pictures(&self) -> PartSet {
+        match self.replacement {
+            None => self.show,
+            Some(PictureKind::Ring) => PartSet::RING,
+            Some(PictureKind::Logs) => PartSet::LOGS,
+            Some(PictureKind::Sequence) => PartSet::SEQUENCE,
+        }
     }
 
     /// Whether the buttons that act on the cluster are shown.
@@ -108,29 +133,29 @@ impl Appearance {
         if has_left {
             scripted.layers = scripted.layers.map(Layers::with_motion);
         }
-        let wanted = if has_left && self.requested.show == Some(PartSet::ALL) {
+        let mut wanted = if has_left && self.requested.show == Some(PartSet::ALL) {
             self.requested
         } else {
             self.requested.or(scripted)
         };
 
-        self.stop_picture = if self.has_own_parts() {
-            StopPicture::Sequence
-        } else {
-            caption_picture(scene)
-        };
+        self.show = wanted.show.unwrap_or(PartSet::ARTICLE);
+        let picture = self.chosen_picture.unwrap_or_else(|| scripted_picture(scene));
+        self.replacement = (self.offers_pictures(scene) && picture != self.show.main_picture()).then_some(picture);
+        // A script that was written for another picture may hide what moves in this one.
+        if self.chosen_picture.is_some() && picture != scripted_picture(scene) && self.requested.layers.is_none() {
+            wanted.layers = wanted.layers.map(Layers::with_motion);
+        }
+
         // A sequence diagram applies its caption's look by itself.
-        let look = match self.stop_picture {
-            StopPicture::Sequence => None,
-            StopPicture::Ring | StopPicture::Logs => self.stop_look(scene),
-        };
+        let applies = |look: &&StopLook| look.picture == self.main_picture() && look.picture != PictureKind::Sequence;
+        let look = self.stop_look(scene).filter(applies);
         let layers = look
             .and_then(|look| look.layers)
             .or(wanted.layers)
             .unwrap_or(Layers::DEFAULT);
 
         self.omissions = look.and_then(|look| look.omissions).unwrap_or(wanted.omissions);
-        self.show = wanted.show.unwrap_or(PartSet::ARTICLE);
         self.layers = self
             .has_countdowns
             .map_or(layers, |is_on| layers.with_countdowns(is_on));
@@ -139,9 +164,9 @@ impl Appearance {
 
     /// The layers of the picture in which messages move, for the director.
     pub(crate) fn watched_layers(&self, scene: &Scene) -> Layers {
-        if self.show.has(PartSet::RING) || self.stop_picture == StopPicture::Ring {
+        if self.pictures().has(PartSet::RING) {
             self.layers.for_scene(scene)
-        } else if self.show.has(PartSet::SEQUENCE) && self.stop_picture == StopPicture::Sequence {
+        } else if self.pictures().has(PartSet::SEQUENCE) {
             self.stop_look(scene)
                 .and_then(|look| look.layers)
                 .unwrap_or(self.layers)
@@ -182,59 +207,43 @@ impl Appearance {
         self.show.has(PartSet::RULES) && (self.show != PartSet::ALL || tab == Tab::Rules)
     }
 
-    pub(crate) fn shows_sequence(&self, tab: Tab, scene: &Scene) -> bool {
-        let is_on_page = tab == Tab::Sequence || self.second_picture(tab, scene) == Some(SecondPicture::Sequence);
-        self.show.has(PartSet::SEQUENCE) || (self.show == PartSet::ALL && is_on_page)
+    pub(crate) fn shows_sequence(&self, tab: Tab) -> bool {
+        self.pictures().has(PartSet::SEQUENCE) || (self.show == PartSet::ALL && tab == Tab::Sequence)
     }
 
     /// Whether the logs can be seen while this tab is shown.
     pub(super) fn shows_logs(&self, tab: Tab, scene: &Scene) -> bool {
         if self.show == PartSet::ALL {
-            self.second_picture(tab, scene) == Some(SecondPicture::Logs)
+            self.has_logs_on_stage(scene) || self.has_logs_below(tab, scene)
         } else {
-            self.show.has(PartSet::LOGS) || self.stop_picture == StopPicture::Logs
+            self.pictures().has(PartSet::LOGS)
         }
     }
 
-    /// Which picture the whole page shows with this tab of the guide, if any. The open example has the first choice.
-    /// Otherwise, the logs appear below the guide if they fit.
-    pub(super) fn second_picture(&self, tab: Tab, scene: &Scene) -> Option<SecondPicture> {
-        if self.show != PartSet::ALL {
-            return None;
+    /// Whether the whole page has the log table in the ring's place, or next to the ring because the example needs it.
+    pub(super) fn has_logs_on_stage(&self, scene: &Scene) -> bool {
+        let is_scripted = scene
+            .presentation()
+            .show
+            .is_some_and(|show| show.has(PartSet::RING) && show.has(PartSet::LOGS));
+        // On a phone, a reader who has left the example needs the table's room for the controls.
+        let has_room = self.frame.is_wide || scene.example.as_ref().is_some_and(OpenExample::is_followed);
+        match self.replacement {
+            Some(picture) => picture == PictureKind::Logs,
+            None => is_scripted && has_room && self.offers_pictures(scene),
         }
-        if tab == Tab::Example
-            && let Some(picture) = self.picture_chosen_by_example(scene)
-        {
-            return Some(picture);
-        }
-        match tab {
-            // These tabs are short, so the logs can fit below them even if they don't fit below the others.
-            Tab::Start | Tab::Story if self.frame.fits_logs => Some(SecondPicture::Logs),
+    }
+
+    /// Whether the whole page has the log table below this tab of the guide. The tab's words come first.
+    pub(super) fn has_logs_below(&self, tab: Tab, scene: &Scene) -> bool {
+        let has_room = match tab {
+            Tab::Start | Tab::Story => self.frame.fits_logs,
+            Tab::Example if self.offers_pictures(scene) => self.frame.has_logs_below_captions,
             // These tabs are pictures themselves.
-            Tab::Sequence | Tab::Logs => None,
-            _ => self.frame.has_logs.then_some(SecondPicture::Logs),
-        }
-    }
-
-    /// The second picture that the open example asks for, if there is room for it.
-    fn picture_chosen_by_example(&self, scene: &Scene) -> Option<SecondPicture> {
-        let example_parts = scene.presentation().show.unwrap_or(PartSet::RING);
-        let has_room = if self.frame.is_wide {
-            !self.frame.is_low
-        } else {
-            // In a tall window, the picture takes the ring's place, so neither reader nor example may need the ring.
-            let is_only_watching = scene.example.as_ref().is_some_and(OpenExample::is_followed);
-            is_only_watching && !example_parts.has(PartSet::RING) && caption_picture(scene) != StopPicture::Ring
+            Tab::Sequence | Tab::Logs => false,
+            _ => self.frame.has_logs,
         };
-        if !has_room {
-            return None;
-        }
-        match caption_picture(scene) {
-            // The caption replaces the sequence diagram. The ring has its own place, so the logs go here either way.
-            StopPicture::Ring | StopPicture::Logs => Some(SecondPicture::Logs),
-            StopPicture::Sequence if example_parts.has(PartSet::SEQUENCE) => Some(SecondPicture::Sequence),
-            StopPicture::Sequence => example_parts.has(PartSet::LOGS).then_some(SecondPicture::Logs),
-        }
+        self.show == PartSet::ALL && has_room && !self.has_logs_on_stage(scene)
     }
 
     /// The selected tab, or a substitute if the selected tab has nothing to show in this layout.
@@ -248,21 +257,16 @@ impl Appearance {
             },
             // A pasted recording has replaced the example.
             Tab::Example if scene.example.is_none() && scene.trace.is_none() => Tab::Story,
+            Tab::Logs | Tab::Sequence if self.offers_pictures(scene) => Tab::Example,
             tab => tab.in_frame(self.frame),
         }
     }
 }
 
-/// What the current caption shows in the place of its example's sequence diagram. [`StopPicture::Sequence`] means
-/// that nothing is replaced, and is also the result if there is no caption or no diagram.
-pub(super) fn caption_picture(scene: &Scene) -> StopPicture {
-    let look = scene.example.as_ref().and_then(OpenExample::look);
-    look.map(|look| look.picture).unwrap_or_default()
-}
-
-/// The picture beside the ring, on the whole page.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) enum SecondPicture {
-    Logs,
-    Sequence,
+/// The picture that the script asks for: the current caption's, or else the header's.
+fn scripted_picture(scene: &Scene) -> PictureKind {
+    match scene.example.as_ref().and_then(OpenExample::look) {
+        Some(look) if look.picture != PictureKind::Sequence => look.picture,
+        _ => scene.presentation().show.unwrap_or(PartSet::RING).main_picture(),
+    }
 }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use raft_playground::layout::{Frame, Point};
 use raft_playground::model::figure::Clause;
+use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::session::Action;
 use web_sys::Element;
 
@@ -30,6 +31,7 @@ pub(crate) enum Intent {
     /// Starts or cancels drawing a partition line.
     ToggleLineDrawing,
     ShowCountdowns(bool),
+    ChoosePicture(PictureKind),
     Draw(PartitionGesture),
     /// Toggles whether a server is on the chosen side of the next partition.
     ChooseSide(u64),

@@ -39,7 +39,7 @@ use std::iter::Peekable;
 
 use playground_model::example::{Example, Stop};
 use playground_model::sequence::{Change, Message, Sequence, Stamp};
-use playground_model::sequence_options::{StopLook, StopPicture};
+use playground_model::sequence_options::{PictureKind, StopLook};
 use playground_model::table::Omissions;
 use playground_model::{Actor, Layer, Layers};
 use playground_text::{Locale, sequence as words};
@@ -57,7 +57,7 @@ pub const HEADS_HEIGHT: f64 = 38.0;
 /// The most extra space between two rows when a story is stretched to fill its window.
 const SPACING_MAX: f64 = 72.0;
 /// A window shorter than this shows the tables of server states only if the whole diagram then fits.
-const HEIGHT_FOR_STATES: f64 = 260.0;
+const HEIGHT_FOR_STATES: f64 = 560.0;
 
 /// What to draw.
 #[derive(Clone, Copy)]
@@ -144,7 +144,7 @@ impl<'a> Subject<'a> {
 
     /// Replaces the layers with the current caption's. Discards the caption's look if it is for another picture.
     fn with_look_applied(&self) -> Subject<'a> {
-        let look = self.look.filter(|look| look.picture == StopPicture::Sequence);
+        let look = self.look.filter(|look| look.picture == PictureKind::Sequence);
         let layers = look.and_then(|look| look.layers).unwrap_or(self.layers);
         Subject { look, layers, ..*self }
     }

@@ -11,7 +11,7 @@
 
 use playground_model::example::{Example, OpenExample, Stop};
 use playground_model::sequence::{Plot, Sequence};
-use playground_model::sequence_options::{StopLook, StopPicture};
+use playground_model::sequence_options::{PictureKind, StopLook};
 use playground_model::{Layer, prose};
 use playground_picture::poster::{RingHeights, WIDTH};
 use playground_picture::sequence::image::{Words, draw_image};
@@ -82,10 +82,10 @@ impl Clip {
     fn height_at_stop(&mut self, example: &Example, plot: &Plot, stop: usize, look: &Look) -> f64 {
         let stop_look = example.sequence.looks.get(stop);
         match stop_look.map(|look| look.picture).unwrap_or_default() {
-            StopPicture::Ring => return RingHeights::of(example.cast.servers).wide,
+            PictureKind::Ring => return RingHeights::of(example.cast.servers).wide,
             // The extra row leaves room for the legend.
-            StopPicture::Logs => return table_height(example.cast.servers + 1),
-            StopPicture::Sequence => {}
+            PictureKind::Logs => return table_height(example.cast.servers + 1),
+            PictureKind::Sequence => {}
         }
 
         self.player.go_to_position(position_of(&example.stops[stop]));

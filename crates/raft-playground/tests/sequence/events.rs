@@ -8,7 +8,7 @@ use crate::controls::Controls;
 
 #[test]
 fn an_election_and_a_write_each_fit_in_400_pixels() {
-    let election = drawing(&mut played(&format!("{ELECTED}+200 ms: say: Elected.")).unwrap());
+    let election = drawing(&mut played(&format!("show: sequence\n{ELECTED}+200 ms: say: Elected.")).unwrap());
     let expected = [
         "S1: candidate, term 1",
         "S1 to S2 and S3: RequestVote, term 1",
@@ -17,7 +17,7 @@ fn an_election_and_a_write_each_fit_in_400_pixels() {
     ];
     assert_in_order(&rows(&election), &expected);
 
-    let script = format!("{ELECTED}+200 ms: write x=1 by c1 to S1\n+300 ms: say: Written.");
+    let script = format!("show: sequence\n{ELECTED}+200 ms: write x=1 by c1 to S1\n+300 ms: say: Written.");
     let write = drawing(&mut played(&script).unwrap());
     let expected = [
         "client to S1: write x=1",
@@ -99,7 +99,7 @@ fn a_joint_commit_is_not_explained_by_one_majority() {
 
 #[test]
 fn a_crash_continues_the_diagram_and_each_branch_has_its_own() {
-    let mut session = played(&format!("{ELECTED}+200 ms: say: Elected.")).unwrap();
+    let mut session = played(&format!("show: sequence\n{ELECTED}+200 ms: say: Elected.")).unwrap();
     let before = rows(&drawing(&mut session));
     let crash_us = session.now_us();
     session.update(Action::Toggle { server: 1 });

@@ -90,7 +90,8 @@ fn each_server_shows_the_voters_that_it_knows() {
 fn what_an_author_hides_is_named_in_the_footer() {
     let steps = "at 0 ms: begin the diagram; time out S1\nwhen S1 has all matched: write x=1 by c1 to S2\n\
                  when c1 was told x=1: say: Written.";
-    let all = rows_of(steps).concat();
+    assert_in_order(&rows_of(steps), &["State now", "Not shown: no-op messages"]);
+    let all = rows_of(&format!("hide: nextIndex\n{steps}")).concat();
     let fewer = rows_of(&format!("hide: no-ops, retries, S1 <-> S3\n{steps}"));
     for hidden in ["[no-op]", "commits no-op", "redirect to S1", "S3 to S1"] {
         assert!(

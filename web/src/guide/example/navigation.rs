@@ -14,7 +14,7 @@ use raft_playground::model::example::{Example, TOUR};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use super::{Props, button, replay_button};
+use super::{Props, back_button, button, replay_button};
 use crate::ui::lesson_intent::LessonIntent;
 
 /// The forward and back buttons. At the last stop, the way forward leads to the lesson's next moment or another
@@ -38,16 +38,15 @@ pub(super) fn view(props: &Props) -> Html {
     let continues_lesson = props.lesson_has_next && open.example.with_rule.is_none();
     html! {
         <div class="ways">
-            // The forward button comes first, so that it stays under the pointer.
+            if stops > 1 {
+                { back_button(open, ui) }
+            }
             if has_next_stop {
                 { next_stop_button(props) }
             } else if continues_lesson {
                 { button(Some("primary"), &lesson::next_moment(), LessonIntent::Forward, ui) }
             } else {
                 { for suggestion_buttons(props) }
-            }
-            if reached > 1 {
-                { button(None, &words::back(), Action::GoToStop(reached - 2), ui) }
             }
             { replay_button(open, ui) }
             if let Some(example) = without_rule(props) {

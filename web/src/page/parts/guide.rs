@@ -2,13 +2,11 @@
 //!
 //! Each function pairs a view with the data that it shows, as a [`Part`]. `None` means that the part is hidden.
 
-use std::rc::Rc;
-
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::exercise::Hint;
 use raft_playground::model::practice::{Attempt, Practice};
-use raft_playground::model::{LogRow, PartSet, Role, Scene, ServerView};
+use raft_playground::model::{PartSet, Role, Scene, ServerView};
 use raft_playground::view::narration;
 
 use super::Page;
@@ -71,11 +69,7 @@ fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
         percents: practice.goals,
         guess: practice.guess,
         library: page.library.cloned(),
-        logs: if page.second_picture().is_some() {
-            None
-        } else {
-            hidden_logs(page)
-        },
+        logs: (!page.shows_logs()).then(|| page.scene.logs.clone()),
         lesson_has_next: page.panels.current_lesson().is_some_and(LessonProgress::has_next),
         can_edit: page.appearance.can_edit(),
         is_in_article: page.appearance.show != PartSet::ALL,
@@ -106,11 +100,6 @@ fn puzzle(page: &Page, open: OpenExample, attempt: Attempt, percents: Vec<u8>) -
         ui: page.ui.clone(),
     };
     Part::new(puzzle::view, props)
-}
-
-/// The logs, if they are not visible beside the guide.
-fn hidden_logs(page: &Page) -> Option<Rc<[LogRow]>> {
-    (!page.shows_logs()).then(|| page.scene.logs.clone())
 }
 
 /// The puzzles that the user has solved. Storage is not read until there is a list of puzzles to show.
