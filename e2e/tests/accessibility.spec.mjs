@@ -42,7 +42,7 @@ for (const [theme, lang] of [
     expect(await axeFindings(page, ".body"), "the first screen").toEqual([]);
 
     await playground.writeButton().click();
-    await expect(playground.host.locator(".first-steps li")).toHaveCount(4);
+    await expect(playground.host.locator(".first-steps .instruction")).toBeVisible();
     expect(await axeFindings(page, ".first-steps"), "first steps").toEqual([]);
     await playground.host.evaluate(goToLivelyMoment);
     await playground.host.getByRole("tab").nth(1).click();
@@ -61,7 +61,7 @@ for (const [theme, lang] of [
       "#examples": () => openMenu("examples"),
       ".example": async () => {
         await openMenu("examples");
-        await playground.host.locator(".examples summary").first().click();
+        await playground.host.locator(".examples summary").last().click();
         await playground.host.locator(".examples details[open] button").first().click();
       },
       "dialog[open]": () => page.keyboard.press("?"),

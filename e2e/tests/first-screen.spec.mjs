@@ -1,6 +1,6 @@
 // What a newcomer sees first: a cluster that plays by itself, and few controls. `opening.rs` tests the pace.
 
-import { containing, t } from "../texts.mjs";
+import { t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** The names of the controls in view, without the ring's servers and links. Runs in the page. */
@@ -66,16 +66,15 @@ for (const [width, height, controlsMax] of [
   });
 }
 
-test("the checklist’s ticks belong to the current cluster", async ({ page }) => {
+test("the completed first steps belong to the current cluster", async ({ page }) => {
   const playground = await Playground.open(page, "index.html");
   const guide = playground.host.locator(".first-steps");
   await playground.hurry();
   await expectFirstWriteCommitted(playground);
 
   await playground.writeButton().click();
-  await expect(guide.locator(".done")).toHaveText([containing(t("first_steps.write"))]);
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 2, 4));
   await playground.fromMore(t("controls.new_cluster"));
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  await expect(guide.locator("li")).toHaveCount(4);
-  await expect(guide.locator(".done")).toHaveCount(0);
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 1, 4));
 });

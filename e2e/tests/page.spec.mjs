@@ -4,11 +4,9 @@
 // a value, cut the leader off and go back in time. They appear after the user's first action, such as a write.
 
 import { holdRequests } from "../network.mjs";
-import { ANY, t, zh } from "../texts.mjs";
+import { t, zh } from "../texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
-const CRASH_STEP = 0;
-const CUT_OFF_STEP = 2;
 const SERVER_COUNT = 5;
 /** 2^64 - 1. */
 const SEED_MAX = "18446744073709551615";
@@ -16,28 +14,16 @@ const SEED_MAX = "18446744073709551615";
 test("a first step describes its action, and shows a shortcut only if it has the same effect", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  const steps = playground.host.locator(".first-steps li button");
-  const crashStep = steps.nth(CRASH_STEP);
-  const cutOffStep = steps.nth(CUT_OFF_STEP);
+  const step = playground.host.locator(".first-steps .instruction");
   const leader = await playground.leader();
   const follower = (leader % SERVER_COUNT) + 1;
   await playground.writeButton().click();
   // The X key would crash the leader, just like the step.
-  await expect(crashStep.locator("small")).toHaveText("X");
+  await expect(step.locator("small").last()).toHaveText("X");
 
-  // Crash a follower. X now acts on that server, and the cut-off step has to restart it first.
+  // Crash a follower. X now acts on that server.
   await playground.shape(follower).click();
-  await expect(crashStep.locator("small"), "X would restart the follower").toHaveCount(0);
-  await expect(cutOffStep).toContainText(t("first_steps.restart_and_cut_off"));
-  await cutOffStep.click();
-  const guide = playground.host.locator(".first-steps");
-  await expect(guide).toContainText(t("headline.cut_off", leader, 2, SERVER_COUNT));
-
-  // On a phone, the description of what is happening stays in view.
-  await page.setViewportSize({ width: 390, height: 844 });
-  await playground.button(t("cluster.heal")).click();
-  await expect(guide.locator(".now")).toContainText(t("headline.copying", leader, ANY));
-  await expect(guide.locator(".now")).toBeInViewport({ ratio: 0.99 });
+  await expect(step.locator("small").last(), "X would restart the follower").toBeEmpty();
 });
 
 test("a first step clicked too early waits for a leader", async ({ page }) => {
@@ -45,15 +31,15 @@ test("a first step clicked too early waits for a leader", async ({ page }) => {
   await playground.call("seek", 100_000);
   await playground.writeButton().click();
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  const step = playground.host.locator(".first-steps li button").nth(CUT_OFF_STEP);
+  const step = playground.host.locator(".first-steps .instruction");
   await step.click();
   await expect(step).toContainText(t("first_steps.await_leader"));
 
   await playground.hurry();
-  await expect(playground.host.locator(".link.cut"), "two servers are cut off from three").toHaveCount(2 * 3);
+  await expect(step, "the leader has crashed").toContainText(t("first_steps.restart_and_cut_off"));
 });
 
-test("all four first steps are visible on a small phone", async ({ page }) => {
+test("the instruction and the link to the tutorial are visible on a small phone", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.writeButton().click();
   for (const lang of measurable(["en", "zh-CN"])) {
@@ -69,8 +55,8 @@ test("all four first steps are visible on a small phone", async ({ page }) => {
       // Before and after the first election.
       for (const us of [100_000, 1_000_000]) {
         await playground.call("seek", us);
-        const steps = playground.host.locator(".first-steps li");
-        await expect(steps).toHaveCount(4);
+        const steps = playground.host.locator(".first-steps :is(.instruction, a)");
+        await expect(steps).toHaveCount(2);
         for (const step of await steps.all()) {
           await expect(step, `${width} x ${height}, ${lang}`).toBeInViewport({ ratio: 0.99 });
         }

@@ -24,68 +24,59 @@ journey("a first visit, through the first steps and the tour", async ({ page, st
 
 async function takeFirstSteps(visitor, stop) {
   const guide = visitor.host.locator(".first-steps");
-  const steps = guide.locator("li button");
-  const crashStep = steps.nth(0);
-  const writeStep = steps.nth(1);
-  const partitionStep = steps.nth(2);
-  const rewindStep = steps.nth(3);
+  const step = guide.locator(".instruction");
 
   await visitor.speedUp();
   await expect(guide).toContainText(t("headline.in_every_log", "x=1", ANY));
   const firstLeader = await visitor.leader();
   await expect(guide).toContainText(t("first_steps.invitation", firstLeader));
-  await expect(steps, "the steps wait for the first action").toHaveCount(0);
+  await expect(step, "the steps wait for the first action").toHaveCount(0);
   await stop("the invitation");
 
   await visitor.button(t("controls.pause")).click();
   await visitor.shape(firstLeader).click();
-  await expect(steps).toHaveCount(4);
-  await expect(crashStep).toContainText(t("first_steps.await_leader"));
-  await expect(guide.locator(".done"), "nobody has been elected, and x=1 is not the visitor’s write").toHaveCount(0);
+  await expect(step).toContainText(t("first_steps.await_leader"));
   await stop("a crashed leader");
 
   await visitor.button(t("controls.play")).click();
-  await expect(crashStep).toHaveClass("done");
+  await expect(step, "x=1 is not the visitor’s write").toContainText(t("first_steps.write"));
 
-  await writeStep.click();
-  await expect(writeStep).toHaveClass("done");
+  await step.click();
+  await expect(step).toContainText(t("first_steps.restart_and_cut_off"));
   await expect(visitor.host.locator(".panel"), "nothing covers the steps").toHaveCount(0);
   await stop("a committed write");
 
   // Clicking a step also performs it, and the page highlights the next buttons.
   const secondLeader = await visitor.leader(firstLeader);
-  await partitionStep.click();
+  await step.click();
   const thirdLeader = await visitor.leader(secondLeader);
-  await expect(partitionStep).toContainText(t("first_steps.write_to_both", thirdLeader, secondLeader));
+  await expect(step).toContainText(t("first_steps.write_to_both", thirdLeader, secondLeader));
   await stop("two leaders");
 
   for (const button of [visitor.writeButton(), visitor.button(t("controls.write_to", secondLeader))]) {
     await expect(button).toHaveCSS("outline-style", "dashed");
     await button.click();
   }
-  await expect(partitionStep).toContainText(t("first_steps.heal"));
-  await expect(partitionStep).not.toHaveClass("done");
+  await expect(step).toContainText(t("first_steps.heal"));
   await expect(visitor.button(t("cluster.heal"))).toHaveCSS("outline-style", "dashed");
 
-  await partitionStep.click();
+  await step.click();
   await expect(visitor.host.locator(".link.cut")).toHaveCount(0);
   await expect(guide).toContainText(t("headline.in_every_log", ANY, ANY));
   await expect(guide).toContainText(t("headline.committed_on_retry", secondLeader, ANY));
   await stop("a healed network");
 
-  await rewindStep.click();
-  await expect(rewindStep).toContainText(
+  await step.click();
+  await expect(step).toContainText(
     anyOf(t("first_steps.crash_in_past", ANY), t("first_steps.heal_in_past"), t("first_steps.restart_in_past")),
   );
   await stop("the past");
 
   await visitor.writeButton().click();
-  await expect(rewindStep).toHaveClass("done");
-  await expect(writeStep, "a tick stays").toHaveClass("done");
   await expect(visitor.button(t("controls.pause"))).toBeVisible();
-  // If the rewind has landed in the partition, that step shows an instruction instead of its tick.
+  // If the rewind has landed in the partition, that step asks to heal it.
   await visitor.call("heal");
-  await expect(guide.locator(".done")).toHaveCount(4);
+  await expect(guide.locator(".then")).toBeVisible();
   await stop("all first steps done");
 }
 

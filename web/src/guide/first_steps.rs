@@ -1,8 +1,8 @@
 //! The first steps for new visitors: what Raft is for, what the cluster is doing, and an invitation to crash the
-//! leader. Once the visitor has done something, the invitation becomes a list of four things to try. Each step is
-//! ticked off however it was done, and clicking a step performs it. The tour and the puzzles follow.
+//! leader. Once the visitor has done something, the invitation gives way to four things to try, one at a time. A
+//! step counts however it was done, and clicking a step performs it. The tour and the puzzles follow.
 
-use playground_text::{Text, first_steps as words, practice};
+use playground_text::{Text, examples, first_steps as words, practice};
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::model::exercise::Hint;
 use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
@@ -11,7 +11,6 @@ use raft_playground::session::Action;
 use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
-use super::goals;
 use crate::menus::controls::{PARTITION, TOGGLE_SERVER, WRITE};
 use crate::menus::{help, main_menu};
 use crate::ui::{Intent, Ui};
@@ -43,7 +42,7 @@ const WRITE_STEP: usize = 0;
 const CRASH_STEP: usize = 1;
 const PARTITION_STEP: usize = 2;
 const REWIND_STEP: usize = 3;
-/// The display order of the steps. The invitation refers to the first one.
+/// The order of the steps. The invitation refers to the first one.
 const ORDER: [usize; STEPS] = [CRASH_STEP, WRITE_STEP, PARTITION_STEP, REWIND_STEP];
 
 impl Props {
@@ -85,8 +84,9 @@ pub(crate) fn view(props: &Props) -> Html {
             </p>
             if let Some(invitation) = &props.invitation {
                 <p class="invitation">{ invitation.text(ui.locale) }</p>
+            } else if let Some(index) = current_step(props) {
+                { step_button(props, index) }
             } else {
-                <ol role="list">{ for ORDER.map(|index| step_item(props, index)) }</ol>
                 <div class="then">
                     { practice::then().text(ui.locale) }
                     <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>
@@ -128,25 +128,27 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
     }
 }
 
+/// The step in progress, or else the first one that is not done. A finished step can still have an instruction, such
+/// as to heal the network.
+fn current_step(props: &Props) -> Option<usize> {
+    let in_progress = ORDER.into_iter().find(|&index| props.instructions[index].is_some());
+    in_progress.or_else(|| ORDER.into_iter().find(|&index| !props.done[index]))
+}
+
 /// A step's button. Its label is the next instruction while the step is in progress, and otherwise the step's name.
-fn step_item(props: &Props, index: usize) -> Html {
+fn step_button(props: &Props, index: usize) -> Html {
     let locale = props.ui.locale;
-    // A finished step can still have an instruction, such as to heal the network, and that must not look done.
-    let is_done = props.done[index] && props.instructions[index].is_none();
+    let others_done = (0..STEPS).filter(|&other| other != index && props.done[other]).count();
     let (label, shortcut) = match &props.instructions[index] {
         Some(instruction) => (instruction.clone(), None),
         None => name_and_shortcut(props, index),
     };
     html! {
-        <li class={props.instructions[index].is_some().then_some("under-way")}>
-            <button class={is_done.then_some("done")} onclick={props.ui.click(Action::TakeFirstStep(index))}>
-                { goals::tick(is_done, locale) }
-                <span>{ label.text(locale) }</span>
-                if let Some(shortcut) = shortcut {
-                    <small>{ shortcut }</small>
-                }
-            </button>
-        </li>
+        <button class="instruction" onclick={props.ui.click(Action::TakeFirstStep(index))}>
+            <small>{ examples::step_in_short(others_done as u64 + 1, STEPS as u64).text(locale) }</small>
+            <span>{ label.text(locale) }</span>
+            <small>{ shortcut }</small>
+        </button>
     }
 }
 

@@ -1,0 +1,120 @@
+// The pictures of an example or a figure, the reader's choice among them, and the room that the words get.
+
+import { t } from "../texts.mjs";
+import { openHost } from "./hosts.mjs";
+import { expect, isolated, Playground, test } from "./playground.mjs";
+
+test.describe("on a laptop", () => {
+  test.use({ viewport: { width: 1366, height: 650 } });
+
+  test("the first steps leave every state machine in view, and a follower that merely lags is not marked", async ({
+    page,
+  }) => {
+    const playground = await Playground.open(page, "index.html");
+    await playground.hurry();
+    await expect(playground.host.locator("td.state")).toHaveText(Array(5).fill("x=1"));
+
+    // S2 misses the next write, y=2.
+    await playground.call("pause");
+    await playground.call("command", "--do=isolate S2");
+    await playground.writeButton().click();
+    await playground.call("command", "--skip-to=S1 has y=2");
+    await expect(playground.state(1)).toContainText("y=2");
+    await expect(playground.state(2)).toHaveText("x=1");
+    await expect(playground.host.locator(".differs, .index-pointer")).toHaveCount(0);
+    await playground.host.getByRole("tab", { name: t("controls.what_happened") }).click();
+    await expect(playground.row(2).locator(".index-pointer")).toHaveText(["matchIndex", "nextIndex"]);
+    await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
+    for (const part of [".first-steps .instruction", ".first-steps a", "tbody tr:last-child td.state"]) {
+      await expect(playground.host.locator(part)).toBeInViewport({ ratio: 1 });
+    }
+  });
+
+  test("a menu names its server, and opens its details without crashing it", async ({ page }) => {
+    const playground = await Playground.openPaused(page);
+    await playground.shape(3).click({ button: "right" });
+    await expect(playground.host.locator(".menu .whose b")).toHaveText("S3");
+    await playground.host.getByRole("menuitem", { name: t("server.show_details") }).click();
+    await expect(playground.host.locator(".details")).toContainText("S3");
+    expect((await playground.snapshot()).servers[2].role).toBe("follower");
+  });
+});
+
+test("on a phone, all choices of a question are in view", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const playground = await Playground.open(page, "index.html#example=leader-crashes-with-the-only-copy");
+  await playground.hurry();
+  const choices = playground.host.locator(".choices button");
+  await expect(choices).toHaveCount(3);
+  for (const choice of await choices.all()) await expect(choice).toBeInViewport({ ratio: 1 });
+});
+
+const PICTURES = { "controls.logs": ".logs", "sequence.tab": ".sequence", "controls.ring": ".picture" };
+
+for (const [width, height] of [
+  [1366, 650],
+  [390, 664],
+]) {
+  test(`the servers stay in place and every caption is whole, at ${width} pixels`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    for (const example of ["partition", "figure-7"]) {
+      const playground = await Playground.open(page, `index.html#example=${example}&step=1`);
+      await playground.hurry();
+      const ring = playground.host.locator(".picture");
+      const box = await ring.boundingBox();
+      for (const step of [1, 2, 3, 4]) {
+        await playground.call("command", `--example=${example}&step=${step}`);
+        await expect(playground.host.locator(".progress .reached")).toHaveCount(step);
+        await expect(playground.host.locator(".said > [aria-live]")).toBeInViewport({ ratio: 0.99 });
+        expect(await ring.boundingBox()).toEqual(box);
+      }
+    }
+    await expect(page.getByText(t("logs.lowest_next_index"), { exact: true }).last()).toBeInViewport({ ratio: 0.99 });
+  });
+}
+
+for (const address of ["index.html#example=partition&step=2", "embed.html?example=partition&step=2"]) {
+  test(`the reader's choice of a picture keeps the moment and outlasts the step, in ${address}`, async ({ page }) => {
+    const playground = await Playground.open(page, address);
+    await playground.hurry();
+    const { nowUs } = await playground.snapshot();
+    for (const [name, selector] of Object.entries(PICTURES)) {
+      await playground.button(t(name)).press("Enter");
+      await expect(playground.host.locator(selector)).toBeVisible();
+      await expect(playground.button(t(name))).toBeFocused();
+      expect((await playground.snapshot()).nowUs).toBe(nowUs);
+    }
+
+    await playground.button(t("sequence.tab")).click();
+    await playground.host.locator(".choices button:visible").first().click();
+    await expect(playground.host.locator(".guess")).toBeVisible();
+    await expect(playground.host.locator(".sequence").getByLabel(t("sequence.deletes", "x=1")).first()).toBeAttached();
+    await expect(playground.host.locator(".picture")).toHaveCount(0);
+  });
+}
+
+isolated("a script chooses where a figure starts, and a show attribute leaves no choice", async ({ page }) => {
+  const script = `version: 2
+title: Pictures
+servers: 3
+show: sequence
+at 0 ms: say: Nobody leads.
+    show: ring
+when somebody leads: say: Elected.`;
+  const [figure, fixed] = await openHost(
+    page,
+    ["", 'show="logs"'].map((show) => `<raft-playground ${show} scenario="${script}"></raft-playground>`).join(""),
+  );
+  await expect(figure.host.locator(".picture")).toBeVisible();
+  const { height } = await figure.host.boundingBox();
+  await figure.hurry();
+  await figure.button(t("examples.next")).click();
+  await expect(figure.host.locator(".sequence")).toBeVisible();
+  for (const [name, selector] of Object.entries(PICTURES)) {
+    await figure.button(t(name)).click();
+    await expect(figure.host.locator(selector)).toBeVisible();
+    expect((await figure.host.boundingBox()).height).toBeCloseTo(height, 0);
+  }
+  await expect(fixed.host.locator(".logs")).toBeVisible();
+  await expect(fixed.host.locator(".picture-switch")).toHaveCount(0);
+});
