@@ -35,10 +35,10 @@ pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame 
     // This changes the size in CSS pixels, so it must come before measuring.
     apply_browser_font_size(root);
     let (width, height) = dom::layout_size(root);
-    let servers = scene.servers.len();
+    let servers = scene.seats();
     let zoom = lecture_zoom(width, height);
     set_css_number(root, "--zoom", zoom);
-    // The timeline has a lane for each server.
+    // The timeline has a lane for each server, and room for those that an example adds later.
     set_css_number(root, "--lanes", servers as f64);
     reserve_height(root, scene);
 
