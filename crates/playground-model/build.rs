@@ -24,7 +24,7 @@ const QUOTES: &[(&str, &[Quote])] = &[
     ("node/election.rs", &[
         ("VOTE_FOR_SELF", "Rule::RecordOwnVote", 0..=2),
         ("WIN", "if is_elected &&", 0..=1),
-        ("READS_DISTINCT_VOTES", "Rule::DistinctVotes", 0..=0),
+        ("READS_DISTINCT_VOTES", "Rule::DistinctVotes", -1..=0),
     ]),
     ("node/follower.rs", &[
         ("HEAR_LEADER", "let election_timer = Some(self.new_follower_timer(now));", 0..=0),

@@ -44,20 +44,6 @@ fn votes_needed(voters: &[NodeId], rules: Rules) -> Option<usize> {
     (1..=voters.len()).find(|&count| group.is_quorum(rules, |id| voters[..count].contains(&id)))
 }
 
-/// The groups whose votes a candidate or pre-candidate needs. Without `DistinctVotes`, a candidate only compares the
-/// number of granted replies with a majority, whatever the other rules say.
-pub(super) fn candidate_electorate(node: &Node<kv::Command>) -> Electorate {
-    let configuration = node.configuration();
-    let rules = node.settings().rules;
-    if rules.has(Rule::DistinctVotes) || node.candidate_state().is_none() {
-        return electorate(configuration, rules);
-    }
-    let voters = configuration.members().filter(|&id| configuration.is_voter(id));
-    Electorate {
-        groups: vec![(voters.map(|id| id.0).collect(), configuration.majority() as u64)],
-    }
-}
-
 /// The server whose configuration the page shows. That is the leader, unless there is none or a later leader has
 /// appended entries. Otherwise it is the server with the most up-to-date log, which has every committed entry (§5.4.1).
 fn reference_server(world: &World) -> Option<&Server> {

@@ -9,7 +9,7 @@ use playground_text::story;
 use raft_core::{Node, NodeId, Role as CoreRole};
 use raft_sim::{World, kv};
 
-use super::majorities::{candidate_electorate, members_for};
+use super::majorities::{electorate, members_for};
 use super::shared::shared_or_new;
 use super::votes::votes;
 use crate::explain::flight::role;
@@ -56,7 +56,7 @@ fn running_view(
         .map(|received_votes| votes(world, node, received_votes))
         .unwrap_or_default();
     let electorate = match received_votes {
-        Some(_) => candidate_electorate(node),
+        Some(_) => electorate(node.configuration(), node.settings().rules),
         None => Electorate::default(),
     };
 

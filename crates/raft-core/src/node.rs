@@ -58,8 +58,8 @@ use crate::aliases::{InvalidMessage, StaleMessage};
 use crate::durability::Durability;
 use crate::role::{Follower, Role};
 use crate::{
-    Body, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, InstallSnapshot, Instant, Log,
-    Message, NodeId, Payload, Random, Reason, Retention, Rule, Seq, Settings, Sink, Snapshot, Stable, Term, Write,
+    Body, ByNode, Command, Configuration, Effects, HardState, IgnoreReason, Index, Input, InstallSnapshot, Instant,
+    Log, Message, NodeId, Payload, Random, Reason, Retention, Rule, Seq, Settings, Sink, Snapshot, Stable, Term, Write,
 };
 
 /// A single server in a Raft cluster.
@@ -87,6 +87,8 @@ pub struct Node<C> {
     configurations: Vec<ConfigurationEntry>,
     /// Whether the current term and vote were still not durable when the election timer last expired.
     had_unwritten_vote: bool,
+    /// How many extra votes each voter's repeated replies have added to the latest candidacy. Empty in correct Raft.
+    repeated_votes: ByNode<usize>,
     /// This server's removal, if it has only learned of it from another server's report.
     reported_removal: Option<removal::ReportedRemoval>,
     /// Removed learners whose last configuration was compacted recently.
@@ -146,6 +148,7 @@ impl<C: Command> Node<C> {
             role: Role::Follower(Follower::default()),
             has_just_started: true,
             had_unwritten_vote: false,
+            repeated_votes: ByNode::new(),
             reported_removal: None,
             former_learners: removed_learners::FormerLearners::new(),
             tracking: tracking::LeaderTracking::default(),

@@ -213,7 +213,12 @@ impl Configuration {
     /// the old and the new voters (§6).
     #[must_use]
     pub fn is_quorum(&self, rules: Rules, agrees: impl Fn(NodeId) -> bool) -> bool {
-        let agreeing = |members: &[NodeId]| members.iter().filter(|&&id| agrees(id)).count();
+        self.has_enough_votes(rules, |id| usize::from(agrees(id)))
+    }
+
+    /// Like [`is_quorum`](Configuration::is_quorum), but a server can be counted more than once.
+    pub(crate) fn has_enough_votes(&self, rules: Rules, votes_from: impl Fn(NodeId) -> usize) -> bool {
+        let agreeing = |members: &[NodeId]| members.iter().map(|&id| votes_from(id)).sum::<usize>();
         let voters = self.voters();
         let outgoing = self.outgoing();
         let learners = self.learners_that_count(rules);

@@ -34,6 +34,7 @@ mod sizes;
 mod snapshot_transfers;
 mod suggestions;
 mod support;
+mod switches;
 mod versions;
 mod waits;
 mod wordings;

@@ -18,7 +18,7 @@ use super::disk::{crashes, on_disk};
 use super::fields::{FieldList, servers};
 use crate::details::role_diagram::role_diagram;
 use crate::explain::flight::role;
-use crate::majorities::candidate_electorate;
+use crate::majorities::electorate;
 use crate::votes;
 
 const PPM_PER_PERCENT: u64 = 10_000;
@@ -174,7 +174,7 @@ fn role_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
 
 /// The granted and needed votes. In joint consensus, the text covers both groups.
 fn tally_text(node: &Node<kv::Command>, votes: &ByNode<bool>) -> Text {
-    let voters = candidate_electorate(node);
+    let voters = electorate(node.configuration(), node.settings().rules);
     let tally = voters.count(|voter| votes.get(NodeId(voter)) == Some(&true));
     let groups = tally
         .groups

@@ -14,7 +14,7 @@ use crate::{Moment, Recording};
 
 /// The version of the engine. Increase it with every change that alters a recording's history, that is, whenever
 /// `same_bits.txt` has to be regenerated.
-pub const ENGINE: u32 = 11;
+pub const ENGINE: u32 = 12;
 
 impl Code {
     /// Converts a code from another version of the engine. The result has the same commands at the same times, and the

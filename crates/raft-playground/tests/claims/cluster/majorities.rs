@@ -69,14 +69,8 @@ impl Cluster {
         }
     }
 
-    /// The votes that a server has counted. Without `DistinctVotes`, a candidate treats all voters as one group.
+    /// The votes that a server has counted.
     pub(crate) fn vote_tally(&self, id: NodeId) -> Vec<Count> {
-        if self.is_candidate(id) && !self.has_rule(Rule::DistinctVotes) {
-            return vec![Count {
-                agreeing: self.count_votes(id, Some(true)),
-                needed: self.members(id).majority() as u64,
-            }];
-        }
         self.tally(id, |voter| self.vote(id, voter) == Some(true))
     }
 
