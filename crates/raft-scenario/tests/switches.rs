@@ -28,3 +28,12 @@ fn counting_replies_does_not_restore_the_majority_rule() {
          +100 ms: expect S1 leads",
     );
 }
+
+#[test]
+fn changes_that_take_effect_late_are_still_made_one_at_a_time() {
+    assert_passes(
+        "servers: 3\nleader: S1\nwithout: configuration-when-appended\n\
+         then: add learner S4; remove S3\n\
+         +500 ms: expect S1 refused to remove S3; expect the members are S1, S2, S3 and learner S4",
+    );
+}
