@@ -9,6 +9,8 @@
 
 mod liveness;
 
+use std::ops::Range;
+
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Entry, Index, Log, NodeId, Payload, Position, Term};
 
@@ -28,8 +30,10 @@ pub struct Properties {
     committed_at_start: Position,
     /// Which server first applied each entry, in log order.
     first_applied: Vec<FirstApplied>,
-    /// The last acknowledged write. A log that contains it also contains all earlier ones.
+    /// The acknowledged write with the highest index.
     acknowledged: Option<AcknowledgedWrite>,
+    /// The indexes of all acknowledged writes in `committed`. Ranges keep checkpoints small.
+    acknowledged_indexes: Vec<Range<u64>>,
     linearizability: Linearizability,
     /// Set while the cluster is healthy but has not agreed yet.
     progress: Option<LivenessWatch>,
@@ -61,6 +65,12 @@ impl AcknowledgedWrite {
             return false;
         };
         command.client == self.client && command.serial == self.serial
+    }
+
+    /// A client's retry can have put the same write at another index.
+    fn is_in_log(self, log: &Log<kv::Command>) -> bool {
+        log.get(self.index).is_some_and(|entry| self.is_in(entry))
+            || log.iter_from(log.first_index()).any(|(_, entry)| self.is_in(entry))
     }
 
     fn fact(self) -> Fact {
@@ -148,7 +158,7 @@ impl Properties {
         for (index, entry) in self.committed.iter_from(node.log().first_index()) {
             if node.log().get(index) != Some(entry) {
                 found.extend(self.leader_incomplete(server, term, index, entry));
-                found.extend(self.write_lost(server, term, index));
+                found.extend(self.write_lost(server, term, node.log(), index));
                 break;
             }
         }
@@ -175,10 +185,21 @@ impl Properties {
     }
 
     /// Durability is violated if the leader of a later term lacks an acknowledged write. `index` is the first
-    /// committed entry that the leader lacks.
-    fn write_lost(&self, server: NodeId, leads_term: Term, index: Index) -> Option<Contradiction> {
-        let write = self.acknowledged.filter(|write| write.index >= index)?;
-        let in_term = self.first_applied_at(write.index)?.term;
+    /// committed entry that the leader lacks. If Log Matching is broken, it can still have any of the later ones.
+    fn write_lost(
+        &self,
+        server: NodeId,
+        leads_term: Term,
+        log: &Log<kv::Command>,
+        index: Index,
+    ) -> Option<Contradiction> {
+        let write = self.acknowledged_writes().find(|write| {
+            write.index >= index
+                && self
+                    .first_applied_at(write.index)
+                    .is_some_and(|first| first.term < leads_term)
+                && !write.is_in_log(log)
+        })?;
         let facts = [
             write.fact(),
             Fact::Lacks {
@@ -187,12 +208,33 @@ impl Properties {
                 index,
             },
         ];
-        (in_term < leads_term).then_some((Property::Durability, facts))
+        Some((Property::Durability, facts))
+    }
+
+    /// The acknowledged writes, latest first.
+    fn acknowledged_writes(&self) -> impl Iterator<Item = AcknowledgedWrite> {
+        let indexes = self.acknowledged_indexes.iter().cloned().flatten().rev().map(Index);
+        let committed = indexes.filter_map(|index| match &self.committed.get(index)?.payload {
+            Payload::Command(command) => Some(AcknowledgedWrite {
+                index,
+                client: command.client,
+                serial: command.serial,
+            }),
+            _ => None,
+        });
+        self.acknowledged.into_iter().chain(committed)
     }
 
     pub(crate) fn write_acknowledged(&mut self, index: Index, client: ClientId, serial: Serial) {
-        if self.acknowledged.is_none_or(|write| write.index < index) {
-            self.acknowledged = Some(AcknowledgedWrite { index, client, serial });
+        let write = AcknowledgedWrite { index, client, serial };
+        if self.acknowledged.is_none_or(|last| last.index < index) {
+            self.acknowledged = Some(write);
+        }
+        if self.committed.get(index).is_some_and(|entry| write.is_in(entry)) {
+            match self.acknowledged_indexes.last_mut() {
+                Some(range) if range.end == index.0 => range.end += 1,
+                _ => self.acknowledged_indexes.push(index.0..index.next().0),
+            }
         }
     }
 
@@ -322,7 +364,7 @@ impl Properties {
         // If an entry has been applied at this index before, this one must be the same.
         if let Some(first_entry) = self.committed.get(index) {
             if first_entry != entry {
-                self.report_conflicting_entry(server, index, first_entry.term, entry, found);
+                self.report_conflicting_entry(server, index, first_entry, entry, found);
             }
             return;
         }
@@ -359,22 +401,23 @@ impl Properties {
     }
 
     /// Reports that `server` has applied a second, different entry at `index`. This violates State Machine Safety, and
-    /// also Durability if one of the two is the last acknowledged write.
+    /// also Durability if only one of the two is the last acknowledged write.
     fn report_conflicting_entry(
         &self,
         server: NodeId,
         index: Index,
-        first_term: Term,
+        first_entry: &Entry<kv::Command>,
         second_entry: &Entry<kv::Command>,
         found: &mut Vec<Contradiction>,
     ) {
         let first_server = self.first_applied_at(index).map_or(server, |range| range.server);
         let applied = |server, term| Fact::Applied { server, index, term };
-        let first = applied(first_server, first_term);
+        let first = applied(first_server, first_entry.term);
         let second = applied(server, second_entry.term);
         found.push((Property::StateMachineSafety, [first, second]));
         if let Some(write) = self.acknowledged
             && write.index == index
+            && !(write.is_in(first_entry) && write.is_in(second_entry))
         {
             let rival = if write.is_in(second_entry) { first } else { second };
             found.push((Property::Durability, [write.fact(), rival]));
