@@ -437,6 +437,12 @@ impl State {
         true
     }
 
+    /// Whether another server is known to be in a later term.
+    pub(crate) fn is_stale(&self, id: ServerId) -> bool {
+        let term = self.server(id).term;
+        self.servers.iter().any(|other| other.term > term)
+    }
+
     /// Applies one change to a server.
     pub(crate) fn apply(&mut self, on: ServerId, change: Change, history: &History) {
         let server = &mut self.servers[usize::from(on.0)];
@@ -454,7 +460,10 @@ impl State {
                 let (change, entries) = history.log_change(slot);
                 server.replace_entries_after(change.keeps, entries);
             }
-            Change::Snapshot(index) => server.record_snapshot(index),
+            Change::Snapshot(index) => {
+                let is_stale = self.is_stale(on);
+                self.servers[usize::from(on.0)].record_snapshot(index, is_stale);
+            }
             Change::Members(slot) => server.members = Some(slot),
             Change::Cut(slot) => server.cut = Some(slot),
             Change::Sent(message) => self.sent.push(message),
@@ -480,11 +489,13 @@ impl Server {
     /// Records a snapshot that covers the log up to `index`.
     ///
     /// The covered entries usually stay in the log. They are dropped if the log ends before `index`, or if the snapshot
-    /// may have come from the leader, because it can then replace entries that conflict with it.
-    fn record_snapshot(&mut self, index: u64) {
+    /// may have come from the leader, because it can then replace entries that conflict with it. A stale leader can
+    /// report such a snapshot before it reports that it has stepped down.
+    fn record_snapshot(&mut self, index: u64, is_stale: bool) {
         self.snapshot = index;
         // A server's own snapshots cover only entries that it has committed.
-        let may_be_from_leader = self.role != Role::Leader && self.commit.is_none_or(|commit| index > commit);
+        let may_be_from_leader =
+            (self.role != Role::Leader || is_stale) && self.commit.is_none_or(|commit| index > commit);
         if may_be_from_leader || index > self.log.last_index() {
             self.log.begin_after(index);
         }

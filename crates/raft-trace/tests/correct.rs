@@ -91,6 +91,23 @@ fn a_snapshot_replaces_entries_that_conflict_with_it() {
     check(no_snapshot, &[Guarantee::StateMachineSafety], &[(Doubt::WhichCheck, 3)]);
 }
 
+#[test]
+fn a_stale_leader_can_report_a_snapshot_before_its_new_role() {
+    for installed in ["[1] 1", "[1] 2", "[] 1", "[] 2"] {
+        check_correct(&format!(
+            "a leader   1 a [1,1,1] 1
+             b leader   2 b [1,2,2] 2
+             a leader   1 a {installed} after=2 snapshot=2
+             a follower 2 - [2]     2 after=2"
+        ));
+    }
+
+    // Without a later term, the snapshot is the leader's own and excuses nothing.
+    let own_snapshot = "a leader 1 a [1,1,1] 1
+                        a leader 1 a []      2 after=2 snapshot=2";
+    check_broken(own_snapshot, Guarantee::LeaderAppendOnly);
+}
+
 /// `after=N` says that the log's first N entries are not listed. They are either unchanged or in a snapshot.
 #[test]
 fn the_after_field_can_imply_a_snapshot() {

@@ -91,10 +91,13 @@ impl Checker {
         before: Before,
         history: &History,
     ) {
+        // A stale leader that installs its successor's snapshot can discard the entries after it too (§7).
+        let mut has_installed_snapshot = false;
         for change in changes {
             let log_change = match *change {
                 Change::Log(slot) => history.log_change(slot).0,
-                Change::Snapshot(_) => {
+                Change::Snapshot(index) => {
+                    has_installed_snapshot = self.state.is_stale(id) && self.state.server(id).log.base() == index;
                     self.record_mut(id).has_log = true;
                     continue;
                 }
@@ -106,7 +109,9 @@ impl Checker {
             record.has_log = true;
             record.matches_up_to = record.matches_up_to.min(log_change.keeps);
 
-            if let Some(first) = log_change.removes_from {
+            if let Some(first) = log_change.removes_from
+                && !has_installed_snapshot
+            {
                 self.check_removal(event, id, first, before);
             }
             if let Some(contradiction) = self.find_mismatch(event, id, log_change.keeps + 1, history) {
