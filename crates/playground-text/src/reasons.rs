@@ -241,6 +241,7 @@ crate::texts! {
     /// Explains a configuration that is not joint.
     configuration_deleted = "The entry that changed the configuration was deleted, so the previous configuration applies again.",
         "变更配置的条目已被删除，之前的配置重新生效。";
+    no_configuration = "It has no configuration to use, so it waits for one from a leader.", "它没有可用的配置，只能等 Leader 发来。";
 
     // These explain a transfer of leadership.
     successor_catches_up(to) =

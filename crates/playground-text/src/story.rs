@@ -67,6 +67,7 @@ crate::texts! {
         "{server:name} 启用新配置：{members}";
     kept_configuration(server) = "{server:name} kept the same configuration",
         "{server:name} 的配置保持不变";
+    lost_configuration(server) = "{server:name} no longer knows the cluster’s members", "{server:name} 不再知道集群有哪些成员";
     change_is_stuck(server) = "{server:name} logged the membership change, which is stuck for now", "{server:name} 记下了成员变更，但眼下无法提交";
     entered_joint_consensus(server, members: Vec<Text>) = "{server:name} entered joint consensus, moving to {members}",
         "{server:name} 进入联合共识，新配置为{members}";

@@ -16,6 +16,14 @@ pub(super) fn learned_removal(server: u64, from: NodeId, index: Index) -> Decisi
 }
 
 pub(super) fn switched(server: u64, index: Index, voters: u64, learners: u64, joint: bool) -> Decision {
+    // Every real configuration has a voter. A newcomer has none to fall back on if its first one is overwritten.
+    if voters == 0 {
+        return Decision::new(
+            story::lost_configuration(server),
+            reasons::no_configuration(),
+            Paper("6"),
+        );
+    }
     let mut members = vec![story::voters(voters)];
     members.extend((learners > 0).then(|| story::learners(learners)));
     let (what, why) = if joint {

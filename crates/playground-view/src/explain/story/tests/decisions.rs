@@ -64,6 +64,19 @@ fn membership_changes_are_in_the_story() {
          previous configuration applies again. / §6",
     );
 
+    // A newcomer has no earlier configuration.
+    let no_members = Reason::ConfigurationInForce {
+        index: Index(0),
+        voters: 0,
+        learners: 0,
+        joint: false,
+    };
+    assert_last_line(
+        &[EventKind::Because(truncation), EventKind::Because(no_members)],
+        "S1 no longer knows the cluster’s members / It has no configuration to use, so it waits for one from a \
+         leader. / §6",
+    );
+
     // A leader steps down once its own removal is committed.
     assert_line(
         Reason::Removed {

@@ -17,6 +17,7 @@ pub(super) const CHECKS: Table = &[
     ("joint_consensus", joint_consensus),
     ("latest_configuration", latest_configuration),
     ("configuration_deleted", configuration_deleted),
+    ("no_configuration", no_configuration),
     ("change_needs_majority", change_needs_majority),
     ("removed", removed),
     ("change_under_way", change_under_way),
@@ -74,6 +75,11 @@ fn configuration_deleted(oracle: &Oracle, claim: &Claim) -> Conditions {
     let mut deleted = oracle.deleted_entries(server).into_iter();
     let deleted_member_change = deleted.any(|entry| oracle.before.is_member_change(server, entry.index));
     vec![deleted_member_change]
+}
+
+/// "It has no configuration to use, so it waits for one from a leader."
+fn no_configuration(oracle: &Oracle, claim: &Claim) -> Conditions {
+    vec![oracle.now.members(claim.server()).voters().is_empty()]
 }
 
 /// "Like a write, entry {index} needs a majority, and too few voters can reply to the leader. Restart or reconnect
