@@ -10,6 +10,7 @@ import { proposedColumns } from "../../web/teaching/class/columns.js";
 import { asFile, asText } from "../../web/teaching/class/export.js";
 import { readList } from "../../web/teaching/class/list.js";
 import { namesDiffer } from "../../web/teaching/class/names.js";
+import { summarize } from "../../web/teaching/class/report.js";
 import { resultsOf } from "../../web/teaching/class/results.js";
 import { inOrder, startingWith, t } from "../texts.mjs";
 import { IDENTITIES } from "./class/identities.mjs";
@@ -75,6 +76,30 @@ test("the ID decides who a student is, or else the email, or else the name", asy
     const students = await studentsIn(textOf(lines));
 
     expect.soft(students.map(({ submissions }) => submissions).sort(), sample).toEqual(rowsPerStudent.toSorted());
+  }
+});
+
+test("a count that rests on names alone says which column to check", async () => {
+  const joined = (column) => [`total_joined_by_name 1 ${column}`];
+  const separated = (column) => [`total_separated_without_id 2 ${column}`];
+  for (const [header, first, second, doubts] of [
+    ["Last name,Middle", "Okafor,B.", "Okafor,T.", joined("Middle")],
+    ["Nom,Compte,Date", "Léa Roy,lroy,2026-12-24 20:10", "Léa Roy,lroy7,2026-12-24 20:15", joined("Compte")],
+    ["Name,Date", "Bo Wu,2026-12-24 20:10", "Bo Wu,2026-12-24 20:15", joined("Date")],
+    ["Name,Student ID", "Bo Wu,2023001", "Bo Wu,", joined("Student ID")],
+    ["Name,Section", "Bo Wu,A", "Bo Wu,B", separated("Section")],
+    ["Name,Email", "Bo Wu,bo@example.org", "Bo Wu,wu@example.org", separated("Email")],
+    ["Name,Desk", "Bo Wu,left", "bo wu,Left", []],
+    ["Name,Student ID,Desk", "Bo Wu,2023001,left", "Bo Wu,2023001,right", []],
+    ["Name,Student ID", "Bo Wu,2023001", "Bo Wu,2023002", []],
+  ]) {
+    const text = `${header},Link\n${first},${ONE_MOVE}\n${second},${UNSOLVED}`;
+    const words = (...nameAndArguments) => nameAndArguments.join(" ");
+
+    const summary = summarize(await readList(text, isWhole), await resultsFor(text), true, words);
+
+    const notices = summary.split(" · ").filter((part) => /joined|separated/.test(part));
+    expect.soft(notices, text).toEqual(doubts);
   }
 });
 

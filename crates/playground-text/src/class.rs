@@ -35,6 +35,10 @@ crate::texts! {
     total_unclear(rows) = "{rows} {rows|link|links} with an unclear sender", "{rows} 个链接看不出是谁发的";
     total_several_names(students) = "{students} with different names in their rows", "{students} 人前后姓名不一致";
     total_namesakes(students) = "{students} with the same name as another student", "{students} 人重名，已分开统计";
+    total_joined_by_name(students, columns: &str) = "{students} merged by name alone from rows that differ: check “{columns}”",
+        "{students} 人仅凭姓名合并，但各行内容不同，请核对“{columns}”";
+    total_separated_without_id(students, columns: &str) = "{students} with the same name counted separately, with no ID to tell them apart: check “{columns}”",
+        "{students} 人重名且无法凭学号区分，暂时分开统计，请核对“{columns}”";
     total_remarks(rows) = "{rows} {rows|row|rows} without a student skipped", "{rows} 行不是学生，已跳过";
     identifying = "Identify students by:", "按以下各列识别学生：";
     table_rule = "Rows with the same ID, or else the same email, are one student. Without either, the name decides. Any other column that you check must match too.",
@@ -75,6 +79,7 @@ crate::texts! {
     unclear = "It is unclear who sent this link, so it is not counted. Put the student’s name before it.", "看不出是谁发的，暂未计入。请在链接前写上姓名。";
     remark = "Not a student, so not counted.", "不是学生，未计入。";
     several_names(names: &str) = "Counted as one student, although the names differ: {names}.", "已算作同一名学生，但姓名不一致：{names}。";
+    joined_by_name(columns: &str) = "Merged by name alone, although the rows differ in “{columns}”.", "仅凭姓名合并，但各行的“{columns}”不同。";
     namesake = "Counted separately from another student with this name.", "另有一名同名学生，已分开统计。";
     repeat = "Duplicate: another row is counted for this student.", "重复提交，以该生的另一行为准。";
     best_of(rows) = "The best of this student’s {rows} rows.", "该生共 {rows} 行，取最好的一次。";

@@ -19,7 +19,7 @@ const NAMES_MAX = 3;
  * @param {boolean} hasHomework
  * @param {Words} words
  */
-export function summarize({ titleRows }, results, hasHomework, words) {
+export function summarize(list, results, hasHomework, words) {
   const counted = results.filter(({ status }) => status === "counted");
   const withVerdict = (/** @type {string} */ verdict) => counted.filter(({ grade }) => grade?.verdict === verdict);
 
@@ -33,13 +33,15 @@ export function summarize({ titleRows }, results, hasHomework, words) {
     ["total_twins", counted.filter(({ grade, twins }) => twins.length > 0 && !grade?.isObvious)],
     ["total_other_name", counted.filter(({ hasOtherName }) => hasOtherName)],
     ["total_several_names", counted.filter(({ names }) => names)],
-    ["total_namesakes", counted.filter(({ hasNamesake }) => hasNamesake)],
+    ["total_namesakes", counted.filter(({ hasNamesake, separatedBy }) => hasNamesake && !separatedBy?.length)],
     ["total_repeats", results.filter(({ status }) => status === "repeat")],
     ["total_unclear", results.filter(({ status }) => status === "unclear")],
   ];
   const sentences = specialCases.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
+  // Doubts about the number of students go right beside that number.
+  sentences.unshift(...describeDoubts(list, counted, words));
 
-  const skipped = titleRows + results.filter(({ status }) => status === "remark").length;
+  const skipped = list.titleRows + results.filter(({ status }) => status === "remark").length;
   if (skipped > 0) sentences.push(words("total_remarks", skipped));
 
   const puzzles = hasHomework ? [] : puzzlesIn(counted);
@@ -48,6 +50,26 @@ export function summarize({ titleRows }, results, hasHomework, words) {
   const lines = puzzles.map((group) => words("total_of_puzzle", group[0].grade?.puzzle ?? "", ...scoreOf(group)));
   return [[total, ...sentences].join(" · "), ...lines].join("\n");
 }
+
+/** @type {(list: import("./list.js").List, counted: Result[], words: Words) => string[]} */
+function describeDoubts(list, counted, words) {
+  const doubts = /** @type {const} */ ([
+    ["total_joined_by_name", "joinedDespite"],
+    ["total_separated_without_id", "separatedBy"],
+  ]);
+  return doubts.flatMap(([name, field]) => {
+    const doubtful = counted.filter((result) => result[field]?.length);
+    const students = new Set(doubtful.map(({ student }) => student));
+    const columns = doubtful.flatMap((result) => result[field] ?? []);
+    return students.size > 0 ? [words(name, students.size, nameColumns(list, columns, words))] : [];
+  });
+}
+
+/** @type {(list: import("./list.js").List, columns: number[], words: Words) => string} */
+const nameColumns = (list, columns, words) =>
+  columnNames(list, words)
+    .filter((_, column) => columns.includes(column))
+    .join(" / ");
 
 /** @type {(results: Result[]) => [solved: number, total: number]} */
 function scoreOf(results) {
@@ -68,7 +90,7 @@ export function buildReport(list, results, words) {
   const columns = [
     ["result", ({ grade, status }) => (status === "remark" ? "" : words(grade?.verdict ?? "no_link"))],
     ["moves", ({ grade }) => grade?.moves?.toString()],
-    ["note", (result) => writeNote(result, words)],
+    ["note", (result) => writeNote(result, list, words)],
     ["name_in_link", ({ grade }) => grade?.name],
     ["answer", ({ grade }) => grade?.answer],
     ["puzzle", ({ grade }) => grade?.puzzle],
@@ -93,9 +115,11 @@ export const columnNames = ({ headings, isChat, kinds }, words) =>
 
 /**
  * @param {Result} result
+ * @param {import("./list.js").List} list
  * @param {Words} words
  */
-function writeNote({ row, grade, name, status, submissions, hasOtherName, twins, names, hasNamesake }, words) {
+function writeNote(result, list, words) {
+  const { row, grade, name, status, submissions, hasOtherName, twins, names, hasNamesake, joinedDespite } = result;
   if (status === "remark") return words("remark");
   const twinNames = twins.map((twin) => twin.name || "?");
   const sentences = [
@@ -103,6 +127,7 @@ function writeNote({ row, grade, name, status, submissions, hasOtherName, twins,
     status === "repeat" && words("repeat"),
     status === "counted" && submissions > 1 && words("best_of", submissions),
     names && words("several_names", listOf(names, " / ")),
+    joinedDespite?.length && words("joined_by_name", nameColumns(list, joinedDespite, words)),
     status === "counted" && hasNamesake && words("namesake"),
     isDamaged(name) && words("damaged_name"),
     row.links.length > 1 && words("several_links", row.links.length),

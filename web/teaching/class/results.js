@@ -4,6 +4,7 @@
 // best one is counted. Finally, notes point out what the teacher should check. A link's "signature" is the name in it.
 
 import { columnsOf, isBlank } from "./columns.js";
+import { columnsDespiteName, columnsInsteadOfId } from "./doubts.js";
 import { namesDiffer, normalizeName } from "./names.js";
 import { groupByStudent, identityOf } from "./students.js";
 
@@ -24,6 +25,8 @@ import { groupByStudent, identityOf } from "./students.js";
  * @property {Result[]} twins One row for each other student who handed in the same run.
  * @property {string[]} [names] The names in this student's rows, if they differ.
  * @property {boolean} [hasNamesake] Whether another student has the same name.
+ * @property {number[]} [joinedDespite] The columns in which this student's rows differ, if only a name joins them.
+ * @property {number[]} [separatedBy] The columns that keep this student apart from a namesake, if no ID does.
  */
 
 /** Ordered from worst to best. `undefined` stands for a row without a link. */
@@ -45,17 +48,19 @@ export function resultsOf(list, identifying, grades, hasHomework) {
   for (const [student, own] of students.entries()) {
     const names = [...new Set(own.map(({ bareName }) => bareName).filter(Boolean))];
     const hasConflict = names.some((one) => names.some((other) => namesDiffer(one, other)));
+    const joinedDespite = columnsDespiteName(own, list.kinds);
     const bestFirst = own.toSorted((one, other) => compareGrades(one.grade, other.grade));
     for (const attempts of countsEachPuzzle ? groupBy(bestFirst, ({ grade }) => grade?.puzzle) : [bestFirst]) {
       for (const result of attempts) {
         result.student = student;
+        result.joinedDespite = joinedDespite;
         result.submissions = attempts.length;
         if (result !== attempts[0]) result.status = "repeat";
         if (hasConflict) result.names = names;
       }
     }
   }
-  noteNamesakesAndTwins(students.flat());
+  noteNamesakesAndTwins(students.flat(), list, identifying);
   return results;
 }
 
@@ -105,11 +110,14 @@ function resultOf(row, list, identifying, grades) {
   return { row, grade, link, name, bareName, identity, status, submissions: 1, hasOtherName, twins: [] };
 }
 
-/** @param {Result[]} results */
-function noteNamesakesAndTwins(results) {
+/** @type {(results: Result[], list: List, identifying: number[]) => void} */
+function noteNamesakesAndTwins(results, { kinds }, identifying) {
   // A result without a name or a run is in a group of its own.
   for (const sameName of groupBy(results, (result) => normalizeName(result.bareName) || result)) {
-    for (const result of sameName) result.hasNamesake = sameName.some(({ student }) => student !== result.student);
+    const namesakes = groupBy(sameName, ({ student }) => student);
+    if (namesakes.length === 1) continue;
+    const separatedBy = columnsInsteadOfId(namesakes, kinds, identifying);
+    for (const result of sameName) Object.assign(result, { hasNamesake: true, separatedBy });
   }
   for (const sameRun of groupBy(results, (result) => result.grade?.run || result)) {
     const onePerStudent = groupBy(sameRun, ({ student }) => student).map(([first]) => first);
