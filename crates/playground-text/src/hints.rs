@@ -9,10 +9,8 @@ crate::texts! {
     did_you_mean(keyword: &str) = "did you mean \"{keyword}\"?", "你可能想写“{keyword}”";
     write(wordings: Text) = "write {wordings}", "请写成{wordings}";
     try_like(examples: Text) = "try something like {examples}", "请仿照{examples}来写";
-    with_omission(message: Text, words: &str, lines: Text) = "{message} (valid without \"{words}\", if that keeps your meaning: {lines})",
-        "{message}（如果去掉“{words}”不影响原意，可以写成{lines}）";
-    with_lines_on_topic(message: Text, lines: Text) = "{message} (depending on what you mean, you can write {lines})",
-        "{message}（根据想表达的意思，可以写成{lines}）";
+    keywords_after(word: &str, keywords: Text) = "after \"{word}\", the next keyword can be {keywords}", "“{word}”后面可用的关键字有{keywords}";
+    first_keywords(keywords: Text) = "the first keyword can be {keywords}", "开头可用的关键字有{keywords}";
     name_former_leader = "refer to a former leader by its name", "请直接写出原 Leader 的名字";
     change_other_line(written: &str, line: u64) = "change or remove \"{written}\" (line {line})", "请修改或删除第 {line} 行的“{written}”";
 
@@ -59,6 +57,7 @@ crate::texts! {
     no_comma = "write \"1000\" for one thousand and \"0.5\" for one half", "一千写作“1000”，一半写作“0.5”";
     no_separator = "write \"10000\" for ten thousand", "一万写作“10000”";
     one_word = "a value must be one word, like \"hello-world\"", "值只能是一个词，如“hello-world”";
+    quote_key = "a key or a value with punctuation needs quotation marks", "键或值中有标点时，要加上引号";
     separate_servers = "separate servers with commas, like \"S1, S2\"", "节点之间用逗号隔开，如“S1, S2”";
 
     // Settings.
@@ -91,9 +90,12 @@ crate::texts! {
     // Instructions.
     no_loops = "a script has no loops, so write out each step", "脚本不支持循环，请逐条写出每个步骤";
     wait_is_step = "waiting is a step of its own; begin with \"+100 ms:\"", "等待要单独写成一个步骤；请先写“+100 ms:”";
-    own_step = "only a step can wait, so begin a new step on its own line", "只有步骤才能等待，请另起一行写一个新步骤";
-    no_duration = "a condition is checked at one moment, so check it again in a later step",
-        "条件只在某一时刻判断，请在之后的步骤中再检查一次";
+    own_step = "a time or a condition comes first, in a step of its own, like \"at 2 s: crash S1\" or \"when S2 leads: crash S1\"",
+        "时刻或条件要写在开头，单独成为一个步骤，如“at 2 s: crash S1”或“when S2 leads: crash S1”";
+    no_duration = "a condition is checked at one moment; check it again in a later step, or rule out an event, as in \"S1 never crashed\"",
+        "条件只在某一时刻判断；请在之后的步骤中再检查一次，或者断言某个事件从未发生，如“S1 never crashed”";
+    automatic_for_all = "\"set timeouts: automatic\" applies to all servers; for one server, write \"timeouts of S2: manual until 2 s\" in the header",
+        "“set timeouts: automatic”对所有节点生效；只针对一个节点时，请在文件头写“timeouts of S2: manual until 2 s”";
     uses_of_for = "\"for\" only works with a goal, \"crash\", \"pause\", \"isolate\", \"cut\", \"partition\" or \"stall\"",
         "“for”只能用于目标、“crash”“pause”“isolate”“cut”“partition”或“stall”";
     no_client_faults = "clients cannot crash or be cut off; to lose their messages, write \"drop every message from c1\"",
@@ -119,12 +121,15 @@ crate::texts! {
     // Conditions.
     never_or_not = "try something like \"S1 was never elected\" or \"S1 does not lead\"",
         "请仿照“S1 was never elected”或“S1 does not lead”来写";
-    negate_group = "try something like \"nobody leads\" or \"not everybody has x=1\"", "请仿照“nobody leads”或“not everybody has x=1”来写";
+    negate_group = "say how many servers you mean, as in \"everybody is up\", \"nobody leads\" or \"not everybody has x=1\"",
+        "请写明指的是全部还是部分节点，如“everybody is up”“nobody leads”或“not everybody has x=1”";
+    none_or_any = "name the servers, as in \"S2 and S3 do not have x=1\" for none of them, or \"S2 or S3 has x=1\" for at least one",
+        "请逐个写出节点：表示都没有，可写“S2 and S3 do not have x=1”；表示至少一个有，可写“S2 or S3 has x=1”";
     name_answer = "try something like \"c1 was told x=1\" or \"c1 was told a value\"", "请仿照“c1 was told x=1”或“c1 was told a value”来写";
     commit_index = "try something like \"S1 has commit index 2\" or \"S1 has not committed 3\"",
         "请仿照“S1 has commit index 2”或“S1 has not committed 3”来写";
-    wait_for_new_leader = "name the servers that can take over, because \"somebody leads\" also counts the old leader",
-        "请写出可能接任的节点，因为“somebody leads”也包括旧 Leader";
+    wait_for_new_leader = "name the servers that can take over, as in \"S2 or S3 leads\", because \"somebody leads\" also counts the old leader",
+        "请写出可能接任的节点，如“S2 or S3 leads”，因为“somebody leads”也包括旧 Leader";
     no_exceptions = "list the servers that you mean, like \"S2, S3\"", "请逐个写出所指的节点，如“S2, S3”";
     stepping_down = "\"stepped down\" means only that a leader lost its quorum or was removed; for other causes, write \"met a higher term\" or \"no longer leads\"",
         "“stepped down”仅指 Leader 因联系不上过半节点或被移除而退位；其他情况请写“met a higher term”或“no longer leads”";

@@ -8,9 +8,6 @@ crate::texts! {
     at_column(line, column, message: Text) = "line {line}, column {column}: {message}", "第 {line} 行第 {column} 列：{message}";
     in_line(line, message: Text) = "line {line}: {message}", "第 {line} 行：{message}";
     with_hint(mistake: Text, hint: Text) = "{mistake}; {hint}", "{mistake}；{hint}";
-    with_example(message: Text, line: Text) = "{message} (an example of a valid line: {line})", "{message}（正确写法示例：{line}）";
-    with_nearest(message: Text, lines: Text) = "{message} (nearest valid wording: {lines})",
-        "{message}（最接近的正确写法：{lines}）";
 
     // Lines that play, but may not mean what their author thinks.
     warning(line, message: Text) = "Warning for line {line}: {message}.", "请留意第 {line} 行：{message}。";

@@ -1,139 +1,131 @@
-//! Advice for wordings that people try but the language lacks. The advice gives a wording that works, or says that the
-//! simulator has no such feature.
+//! Advice for wordings that people try but the language lacks. The advice shows examples that work, or says that the
+//! simulator has no such feature. It is fixed text, and never built from the author's line.
 
-use playground_text::{Text, grammar, hints};
+use playground_text::{Text, hints};
 
-use crate::repair::write;
+use crate::lists::one_of;
 use crate::spelling::is_keyword;
+use Advice::{Examples, Hint};
 
-/// Phrases and their advice. `#` stands for a number.
-type Row = (&'static [&'static str], fn() -> Text);
+enum Advice {
+    /// Valid wordings. Where a phrase could mean several things, there is one for each.
+    Examples(&'static [&'static str]),
+    Hint(fn() -> Text),
+}
 
-const ADVICE: &[Row] = &[
+/// Phrases and their advice. `#` stands for a number, `_` for any word, and `x=1` for any key and value. The first match
+/// wins.
+#[rustfmt::skip]
+const ADVICE: &[(&[&str], Advice)] = &[
     // Instructions.
+    (&["the workload", "start the workload", "set workload"], Hint(hints::workload_in_header)),
+    (&["every #", "repeat", "# times"], Hint(hints::no_loops)),
+    (&["wait", "sleep", "after #", "run for"], Hint(hints::wait_is_step)),
+    (&["_ at #", "_ when", "_ then", "_ as soon as"], Hint(hints::own_step)),
+    (&["leads for #", "always", "stays", "remains"], Hint(hints::no_duration)),
+    (&["for #"], Hint(hints::uses_of_for)),
+    (&["latency of", "slow down"], Examples(&["latency S3 <-> the rest 200 ms"])),
+    (&["crash c#", "pause c#", "isolate c#", "cut c#", "partition c#"], Hint(hints::no_client_faults)),
+    (&["<-> c#", "-> c#", "| c#", "S# c#"], Hint(hints::no_client_faults)),
+    (&["take snapshot", "snapshot S#"], Examples(&["take a snapshot on S1"])),
+    (&["isolate _ from", "disconnect _ from", "cut _ and"], Examples(&["cut S1 <-> S2"])),
+    (&["reconnect _ to", "reconnect _ with"], Examples(&["heal S1 <-> S2"])),
+    (&["partition {", "partition [", "partition ("], Examples(&["partition S1, S2 | the rest"])),
+    (&["resume the disk"], Examples(&["unstall the disk of S1"])),
+    (&["set x=1", "put x=1", "c# writes"], Examples(&["write x=1", "write x=1 by c2"])),
+    (&["write x=1 x=1", "write x=1 and x=1"], Examples(&["write x=1; write y=2"])),
+    (&["write _ /", "write _ .", "read _ /"], Hint(hints::quote_key)),
+    (&["say"], Examples(&["at 0 ms: say: …"])),
+    (&["drop #"], Examples(&["loss 10 %"])),
+    (&["messages between"], Examples(&["drop every message from S1 to S2; drop every message from S2 to S1"])),
+    (&["the old leader", "the former leader"], Hint(hints::name_former_leader)),
     (
-        &["the workload", "start the workload", "set workload"],
-        hints::workload_in_header,
+        &["on pre-vote", "on prevote", "on check-quorum", "on checkquorum", "enable"],
+        Examples(&["set options: pre-vote, check-quorum"]),
     ),
-    (&["every #", "repeat", "# times"], hints::no_loops),
-    (&["for #"], hints::uses_of_for),
-    (&["latency of", "slow down"], || {
-        try_like("latency S3 <-> the rest 200 ms")
-    }),
-    (
-        &[
-            "crash c#",
-            "pause c#",
-            "isolate c#",
-            "cut c#",
-            "partition c#",
-            "<-> c#",
-            "-> c#",
-            "| c#",
-            "S# c#",
-        ],
-        hints::no_client_faults,
-    ),
-    (&["take snapshot", "snapshot S#"], || write("take a snapshot on S1")),
-    (&["isolate S# from", "disconnect S# from"], || try_like("cut S1 <-> S2")),
-    (&["reconnect S# to", "reconnect S# with"], || try_like("heal S1 <-> S2")),
-    (&["set x=#", "put x=#"], || try_like("write x=1")),
-    (&["drop #"], || try_like("loss 10 %")),
-    (&["restart the old leader", "restart the former leader"], || {
-        try_like("restart the crashed server")
-    }),
-    (&["the old leader", "the former leader"], hints::name_former_leader),
-    (
-        &[
-            "on pre-vote",
-            "on prevote",
-            "on check-quorum",
-            "on checkquorum",
-            "enable",
-        ],
-        || try_like("set options: pre-vote, check-quorum"),
-    ),
-    (&["vote request", "request vote"], || {
-        try_like("drop the next RequestVote")
-    }),
-    (&["AppendEntries reply", "AppendEntries response"], || {
-        try_like("drop the next acknowledgement")
-    }),
-    (&["stop dropping", "stop delaying"], || write("leave messages alone")),
-    (&["bandwidth"], hints::no_bandwidth),
-    (&["delete"], hints::no_deletes),
-    (&["steps down", "S# steps down"], || {
-        write("transfer leadership to a follower")
-    }),
-    (&["elect", "make S# leader", "make S# the leader"], hints::cannot_elect),
-    (
-        &["timers", "the timers", "timeout never", "timeout off"],
-        hints::manual_timeouts,
-    ),
-    (
-        &["but S#", "but the leader", "except S#", "except the leader"],
-        hints::no_exceptions,
-    ),
-    (&["the next #"], hints::drop_each),
-    (
-        &[
-            "write # values",
-            "write # entries",
-            "write # keys",
-            "# writes per",
-            "clients #",
-        ],
-        hints::add_workload,
-    ),
-    (&["commit index of S# #"], hints::no_initial_commit),
-    (&["wait", "sleep", "after #"], hints::wait_is_step),
-    (&["of everybody", "of everyone", "of all"], hints::name_servers),
+    (&["vote request", "request vote"], Examples(&["drop the next RequestVote"])),
+    (&["AppendEntries reply", "AppendEntries response"], Examples(&["acknowledgement", "rejection"])),
+    (&["reply", "replies", "response"], Examples(&["answer", "acknowledgement", "rejection", "vote", "denial"])),
+    (&["stop dropping", "stop delaying"], Examples(&["leave messages alone"])),
+    (&["bandwidth"], Hint(hints::no_bandwidth)),
+    (&["delete"], Hint(hints::no_deletes)),
+    (&["steps down", "S# steps down"], Examples(&["transfer leadership to a follower"])),
+    (&["elect", "make _ leader", "make _ the leader"], Hint(hints::cannot_elect)),
+    (&["timers", "the timers", "timeout never", "timeout off"], Hint(hints::manual_timeouts)),
+    (&["set timeouts of", "set the timeouts of"], Hint(hints::automatic_for_all)),
+    (&["but S#", "but the leader", "except", "the others", "crash S# to S#"], Hint(hints::no_exceptions)),
+    (&["the next #"], Hint(hints::drop_each)),
+    (&["write # values", "write # entries", "write # keys", "# writes per", "clients #"], Hint(hints::add_workload)),
+    (&["commit index of S# #"], Hint(hints::no_initial_commit)),
+    (&["of everybody", "of everyone", "of all"], Hint(hints::name_servers)),
+
     // Conditions.
-    (&["is in zone"], || try_like("zone east leads")),
-    (&["("], hints::no_parentheses),
-    (&["no election", "the term is"], || try_like("nobody is past term 2")),
-    (&["term # or less"], || try_like("S1 is not past term 2")),
-    (&["has not changed"], || try_like("S1 still leads term 1")),
+    (&["no follower", "any follower", "some follower", "none of", "neither"], Hint(hints::none_or_any)),
+    (&["no candidate", "any candidate", "some candidate"], Hint(hints::none_or_any)),
+    (&["the followers"], Examples(&["every follower", "S2"])),
+    (&["most servers", "most nodes"], Examples(&["a majority has x=1"])),
     (
-        &["committed at most", "commit index", "commit index at"],
-        hints::commit_index,
+        &["a new leader", "there is a new leader", "the leader changes", "another server", "another leader", "else"],
+        Hint(hints::wait_for_new_leader),
     ),
-    (&["committed x=#"], || try_like("S1 applied x=1")),
-    (&["all logs", "all logs are equal"], || {
-        write("everybody has the same log")
-    }),
-    (&["is removed", "was removed"], || try_like("S1 is no member")),
-    (&["the voters", "the cluster has", "the change is"], || {
-        try_like("the members are S1, S2, S3")
-    }),
-    (&["the write is"], || try_like("x=1 is committed")),
-    (&["x=# is lost"], || write("a write vanished")),
-    (&["an empty log"], || try_like("S1 has no entries")),
-    (&["when S# times out", "S# timed out"], || {
-        try_like("S1 became a candidate")
-    }),
-    (&["c# timed out"], || try_like("c1 asked again")),
-    (&["every client"], hints::name_clients),
-    (&["exactly one", "only one"], || {
-        write("somebody leads and not two servers lead")
-    }),
-    (&["at most one"], || write("not two servers lead")),
+    (&["never led", "was never the leader", "was never leader"], Examples(&["S1 was never elected"])),
+    (&["was never down", "never went down"], Examples(&["S1 never crashed"])),
+    (&["led", "was the leader", "was leader", "was not the leader"], Examples(&["S1 was elected", "S1 was never elected"])),
+    (&["was down", "was not down"], Examples(&["S1 crashed", "S1 never crashed"])),
+    (&["has x=1"], Examples(&["S1 has x=1", "S1 does not have x=1"])),
+    (&["stops leading", "loses leadership", "lost leadership"], Examples(&["S1 no longer leads"])),
+    (&["becomes a follower", "became a follower"], Examples(&["S1 is a follower"])),
+    (&["has a quorum", "has quorum"], Examples(&["S1 can reach a majority", "S1 cannot reach a majority"])),
+    (&["eventually"], Examples(&["expect S1 leads within 5 s"])),
+    (&["_ is violated", "_ holds"], Examples(&["violated log-matching", "held log-matching"])),
+    (&["is in zone"], Examples(&["zone east leads"])),
+    (&["("], Hint(hints::no_parentheses)),
+    (&["has term"], Examples(&["S1 is in term 2"])),
+    (&["no election", "the term is"], Examples(&["nobody is past term 2", "everybody is in term 2"])),
+    (&["term # or less"], Examples(&["S1 is not past term 2"])),
+    (&["has not changed"], Examples(&["S1 still leads term 1"])),
+    (&["committed at most", "commit index", "commit index at"], Hint(hints::commit_index)),
+    (&["committed x=1"], Examples(&["S1 applied x=1", "S1 never applied x=1"])),
+    (&["all logs", "all logs _", "all logs are _"], Examples(&["everybody has the same log"])),
+    (&["truncates", "truncated"], Examples(&["S1 removed entries", "S1 never removed entries"])),
+    (&["is removed", "was removed"], Examples(&["S1 is no member"])),
+    (&["the voters", "the cluster has", "the change is"], Examples(&["the members are S1, S2, S3"])),
+    (&["x=1 is lost", "x=1 is gone"], Examples(&["nobody logged x=1", "S1 does not have x=1"])),
+    (&["the write is", "x=1 is"], Examples(&["x=1 is committed", "x=1 is not committed"])),
+    (&["x=1 and x=1"], Examples(&["S1 has x=1 and y=2"])),
+    (&["an empty log"], Examples(&["S1 has no entries"])),
+    (&["c# timed out", "retries", "retried"], Examples(&["c1 asked again", "c1 never asked again"])),
+    (&["when _ times out", "_ timed out"], Examples(&["S1 became a candidate", "S1 never became a candidate"])),
+    (&["every client"], Hint(hints::name_clients)),
+    (
+        &["exactly one leader", "exactly one _ leads", "only one leader", "only one _ leads"],
+        Examples(&["somebody leads and not two servers lead"]),
+    ),
+    (&["at most one leader", "at most one _ leads"], Examples(&["not two servers lead"])),
+
     // Settings.
-    (&["S# # #", "log S#"], hints::give_log),
-    (&["learners"], hints::add_learners),
-    (&["±", "+-", "+/-", "jitter"], hints::write_range),
-    (&["% writes", "#% writes"], hints::rest_are_writes),
-    (&["options leases"], hints::enable_leases),
-    (&["pre-vote", "prevote", "check-quorum", "checkquorum"], || {
-        try_like("options: pre-vote, check-quorum")
-    }),
+    (&["S# # #", "log S#"], Hint(hints::give_log)),
+    (&["learners"], Hint(hints::add_learners)),
+    (&["±", "+-", "+/-", "jitter"], Hint(hints::write_range)),
+    (&["% writes", "#% writes"], Hint(hints::rest_are_writes)),
+    (&["options leases"], Hint(hints::enable_leases)),
+    (&["pre-vote", "prevote", "check-quorum", "checkquorum"], Examples(&["options: pre-vote, check-quorum"])),
 ];
+
+impl Advice {
+    fn text(&self) -> Text {
+        match self {
+            Examples(wordings) => hints::try_like(one_of(wordings)),
+            Hint(hint) => hint(),
+        }
+    }
+}
 
 /// The advice for an error, if it is inside a known phrase. `before` and `after` are the line, split at the error.
 pub(crate) fn advice(before: &str, after: &str) -> Option<Text> {
     for (phrases, advice) in ADVICE {
         if phrases.iter().any(|phrase| surrounds_error(phrase, before, after)) {
-            return Some(advice());
+            return Some(advice.text());
         }
     }
     None
@@ -141,7 +133,7 @@ pub(crate) fn advice(before: &str, after: &str) -> Option<Text> {
 
 /// Whether the phrase can be split so that `before` ends with its first part and `after` begins with the rest.
 ///
-/// For example, "isolate S# from" matches if `before` is "then: isolate S1" and `after` is "from S2".
+/// For example, "isolate _ from" matches if `before` is "then: isolate S1" and `after` is "from S2".
 fn surrounds_error(phrase: &str, before: &str, after: &str) -> bool {
     let phrase: Vec<&str> = phrase.split(' ').collect();
     (0..phrase.len()).any(|split| {
@@ -160,10 +152,6 @@ fn starts_with_words(text: &str, phrase: &[&str]) -> bool {
     phrase.iter().all(|word| matches_word(tokens.next(), word))
 }
 
-fn try_like(example: &str) -> Text {
-    hints::try_like(grammar::quoted(example))
-}
-
 fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
     text.split([' ', ':', ';', ',']).filter(|word| !word.is_empty())
 }
@@ -173,6 +161,10 @@ fn matches_word(token: Option<&str>, word: &str) -> bool {
     let token = token.unwrap_or_default();
     if let Some((prefix, suffix)) = word.split_once('#') {
         is_number_between(token, prefix, suffix)
+    } else if word == "_" {
+        !token.is_empty()
+    } else if word == "x=1" {
+        token.contains('=')
     } else if word.starts_with(char::is_alphabetic) {
         is_keyword(token, word)
     } else {

@@ -2,11 +2,10 @@
 
 use std::fmt;
 
-use playground_text::{Lang, Text, grammar, hints, mistakes};
+use playground_text::{Lang, Text, grammar, mistakes};
 use raft_sim::ConfigError;
 
 use crate::invalid::describe_config_error;
-use crate::lists::one_of;
 use crate::size::SizeLimit;
 
 /// Why a text is not a scenario.
@@ -19,8 +18,8 @@ pub struct ParseError {
     pub kind: ParseErrorKind,
     /// How to fix it, if `kind` does not say.
     pub hint: Option<Text>,
-    /// Valid lines that resemble the rejected one. Boxed to keep the parser's results small.
-    pub(crate) nearest: Option<Box<NearestLines>>,
+    /// The keywords that can continue the line, for an error without a hint. Boxed to keep the parser's results small.
+    pub next_keywords: Option<Box<Text>>,
     /// The line rewritten as the hint suggests. It is only kept until the parser has checked that the rewrite works.
     pub(crate) repair: Option<Box<Repair>>,
 }
@@ -81,9 +80,7 @@ pub enum ParseErrorKind {
     NumberOfChoices,
     /// A puzzle has no caption before its solution, or several.
     NumberOfTasks,
-    /// The words fit the grammar, but cannot be what the author means.
-    Unmeant(Text),
-    /// A name, a note or a [`PageSetting`](crate::PageSetting) is not valid.
+    /// The words fit the grammar, but cannot be used. The text says why.
     Invalid(Text),
     /// The cluster cannot be simulated. The error points to the first setting that made it invalid.
     Config(ConfigError),
@@ -105,52 +102,16 @@ impl ParseError {
 
     /// What is wrong and how to fix it, without the position.
     pub fn message(&self) -> Text {
-        let message = match &self.hint {
+        let message = match self.hint.as_ref().or(self.next_keywords.as_deref()) {
             Some(hint) => mistakes::with_hint(self.kind.text(), hint.clone()),
             None => self.kind.text(),
         };
-        let lines: Vec<&str> = self.nearest().iter().map(String::as_str).collect();
-        let message = match self.nearest.as_deref() {
-            Some(NearestLines::Rewordings(_)) => mistakes::with_nearest(message, one_of(&lines)),
-            Some(NearestLines::Example(line)) => mistakes::with_example(message, grammar::quoted(line)),
-            Some(NearestLines::Omissions { words, .. }) => hints::with_omission(message, words, one_of(&lines)),
-            Some(NearestLines::OnTopic(_)) => hints::with_lines_on_topic(message, one_of(&lines)),
-            None => message,
-        };
         message.shortened()
-    }
-
-    /// The valid lines that are most like the refused one, best first.
-    pub fn nearest(&self) -> &[String] {
-        match self.nearest.as_deref() {
-            Some(
-                NearestLines::Rewordings(lines) | NearestLines::OnTopic(lines) | NearestLines::Omissions { lines, .. },
-            ) => lines,
-            Some(NearestLines::Example(line)) => std::slice::from_ref(line),
-            None => &[],
-        }
     }
 
     /// Whether the text is refused for its size, rather than for a mistake in it.
     pub fn exceeds_limit(&self) -> bool {
         matches!(self.kind, ParseErrorKind::ExceedsLimit(_))
-    }
-
-    /// Whether other words could fix the line.
-    pub(crate) fn is_about_wording(&self) -> bool {
-        use ParseErrorKind as Kind;
-        match self.kind {
-            Kind::Expected { .. }
-            | Kind::Unknown { .. }
-            | Kind::NeverOfState
-            | Kind::NegatedGroup
-            | Kind::Unmeant(_)
-            | Kind::ReversedRange
-            | Kind::TooLarge { .. }
-            | Kind::TooLong => true,
-            Kind::NoColon | Kind::NoUnit { .. } => self.hint.is_none(),
-            _ => false,
-        }
     }
 
     /// An error that concerns a whole line.
@@ -160,7 +121,7 @@ impl ParseError {
             column: 1,
             kind,
             hint: None,
-            nearest: None,
+            next_keywords: None,
             repair: None,
         }
     }
@@ -183,7 +144,7 @@ impl ParseErrorKind {
         match self {
             Self::Expected { what, found } if found.is_empty() => mistakes::line_ends(what.clone()),
             Self::Expected { what, found } => mistakes::unexpected(what.clone(), found),
-            Self::Invalid(why) | Self::Unmeant(why) => why.clone(),
+            Self::Invalid(why) => why.clone(),
             Self::Unknown { what, name } => match what {
                 NameKind::Rule => mistakes::unknown_rule(name),
                 NameKind::Property => mistakes::unknown_property(name),
@@ -239,17 +200,4 @@ pub(crate) struct Repair {
     pub(crate) line: String,
     /// The column after the rewritten part.
     pub(crate) end_column: usize,
-}
-
-/// Valid lines to suggest in place of a rejected one.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum NearestLines {
-    /// At least one line that may say what the author meant.
-    Rewordings(Vec<String>),
-    /// At least one line that is valid because it leaves out `words`. Only the author knows whether those words matter.
-    Omissions { words: String, lines: Vec<String> },
-    /// At least one line on the same topic as the author's. The lines differ in meaning.
-    OnTopic(Vec<String>),
-    /// A line that resembles the author's, but may well mean something else.
-    Example(String),
 }

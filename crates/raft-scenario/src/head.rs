@@ -15,7 +15,6 @@ mod questions;
 mod texts;
 
 use playground_text::{Text, grammar, hints};
-use raft_core::NodeId;
 
 use crate::disks::DiskLines;
 use crate::error::{ParseError, ParseErrorKind};
@@ -32,7 +31,7 @@ use crate::{ScriptAction, ScriptStep};
 use partial_text::PartialText;
 use puzzle_lines::PuzzleLines;
 use questions::QuestionLines;
-use raft_sim::{ManualTimeout, Zones};
+use raft_sim::ManualTimeout;
 use texts::HeaderText;
 
 pub(crate) use texts::heading_names;
@@ -198,20 +197,6 @@ impl Head {
         }
         self.settings.push((start.number(), setting));
         Ok(())
-    }
-
-    pub(crate) fn zones(&self) -> Option<&Zones> {
-        self.settings.iter().find_map(|(_, setting)| match setting {
-            Setting::Zones(zones) => Some(zones),
-            _ => None,
-        })
-    }
-
-    /// All servers but the first leader, which is taken to be S1 unless `leader:` names another.
-    pub(crate) fn first_followers(&self) -> Vec<NodeId> {
-        let (config, _) = self.build_config().unwrap_or_default();
-        let leader = self.opening.as_ref().map_or(NodeId(1), |opening| opening.leader);
-        (1..=config.servers).map(NodeId).filter(|&id| id != leader).collect()
     }
 
     /// The error for an unrecognized line, with a guess at what it was meant to be.

@@ -108,7 +108,6 @@ mod limits;
 mod line;
 mod lists;
 mod message_filter;
-mod nearest;
 mod newcomers;
 mod opening;
 mod parse;

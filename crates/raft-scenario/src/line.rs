@@ -74,6 +74,12 @@ impl<'a> Line<'a> {
         if self.source.end > COMPLETION_BYTES_MAX {
             return;
         }
+        let is_participle = self.inflection.participle_at == Some(self.at);
+        let offer = if is_participle {
+            offer.max(Offer::Synonym)
+        } else {
+            offer
+        };
         let mut tried = self.source.tried.borrow_mut();
         tried.entry(self.at).or_default().push((words, offer.max(self.offer)));
     }
@@ -307,6 +313,10 @@ impl<'a> Line<'a> {
     pub(crate) fn expect_colon(&mut self, start: &Line<'_>) -> Result<(), ParseError> {
         if self.accept_sign(":") {
             return Ok(());
+        }
+        // In "seed of S2: 7", the colon is not missing. The words before it are the mistake.
+        if self.peek().eq_ignore_ascii_case("of") && self.rest().contains(':') {
+            return Err(self.expected(grammar::colon()));
         }
         let name = self.written_since(start);
         let rest = self

@@ -7,6 +7,22 @@ pub(crate) fn one_of(wordings: &[&str]) -> Text {
     alternatives(wordings.iter().copied().map(grammar::quoted))
 }
 
+/// Like [`one_of`], but sorted and without repeats. A long list merges the wordings that begin alike into one: "is …".
+pub(crate) fn one_of_many(mut wordings: Vec<&str>) -> Text {
+    const IN_FULL_MAX: usize = 24;
+    fn first_word(wording: &str) -> &str {
+        wording.split_once(' ').map_or(wording, |(first, _)| first)
+    }
+    wordings.sort_unstable();
+    wordings.dedup();
+    let is_long = wordings.len() > IN_FULL_MAX;
+    let groups = wordings.chunk_by(|one, other| is_long && first_word(one) == first_word(other));
+    alternatives(groups.map(|group| match group {
+        [wording] => grammar::quoted(wording),
+        _ => grammar::quoted(&format!("{} …", first_word(group[0]))),
+    }))
+}
+
 /// Like [`one_of`], with the end of the line as the last alternative.
 pub(crate) fn one_of_or_end(wordings: &[&str]) -> Text {
     let wordings = wordings.iter().copied().map(grammar::quoted);

@@ -88,7 +88,7 @@ impl MessageFilter {
                 return Ok(self);
             }
             if !self.is_possible() {
-                return Err(start.error(ParseErrorKind::Unmeant(mistakes::impossible_message())));
+                return Err(start.error(ParseErrorKind::Invalid(mistakes::impossible_message())));
             }
         }
     }

@@ -4,8 +4,8 @@
 //! "at 5 ms". From then on, each one begins a step or adds to the last step. An indented line continues the text, step
 //! or caption above it; [`Continuation`] says which.
 //!
-//! Parsing stops at the first error. To test a hint or find similar valid lines, the lines above the error are parsed
-//! again, followed by the proposed replacement.
+//! Parsing stops at the first error. To test a hint, the lines above the error are parsed again, followed by the
+//! proposed replacement.
 
 mod action;
 mod continuation;
@@ -14,13 +14,13 @@ mod layout;
 mod prose;
 mod repeated;
 mod step;
-mod suggestions;
 mod trigger;
 mod used_keys;
 
 use std::rc::Rc;
 
 use playground_text::{ServerNames, grammar, hints};
+use raft_sim::ConfigError;
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::head::{Continuation, Head, with_time_hint};
@@ -34,7 +34,6 @@ use crate::{Scenario, ScriptStep, Warning, When};
 use action::{parse_action, parse_within_us};
 use layout::{indentation, margin};
 use step::add_actions;
-use suggestions::with_suggestions;
 use trigger::expect_colon_of_step;
 use used_keys::used_keys;
 
@@ -57,10 +56,10 @@ impl Scenario {
     /// The first error, with its position.
     pub fn parse_with_names(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
         Scenario::parse_without_suggestions(text, names)
-            .map_err(|error| with_suggestions(error, without_byte_order_mark(text), names))
+            .map_err(|error| with_conflicting_line(error, without_byte_order_mark(text), names))
     }
 
-    /// Like [`Scenario::parse_with_names`], but without the search for the [nearest](ParseError::nearest) valid lines,
+    /// Like [`Scenario::parse_with_names`], but without the search for the line that a refused line conflicts with,
     /// which takes much longer than parsing.
     ///
     /// # Errors
@@ -248,6 +247,21 @@ impl Parser {
         });
         self.script.last_mut().expect("there is a step")
     }
+}
+
+/// If a well-worded line was refused because of another line, adds a hint that names that line.
+fn with_conflicting_line(mut error: ParseError, text: &str, names: ServerNames) -> ParseError {
+    match (&error.kind, lines(text).nth(error.line - 1)) {
+        (ParseErrorKind::Repeated(_), Some(written)) => {
+            let above: Vec<&str> = lines(text).take(error.line - 1).collect();
+            error.hint = repeated::hint(&above, written, Parser::new(text).names.or(names)).or(error.hint);
+        }
+        (ParseErrorKind::Config(ConfigError::InitialDisk(_)), _) if error.hint.is_none() => {
+            error.hint = impossible_log::conflicting_line(text, names);
+        }
+        _ => {}
+    }
+    error
 }
 
 fn check_size(text: &str) -> Result<(), ParseError> {

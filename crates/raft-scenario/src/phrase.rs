@@ -12,7 +12,6 @@ use crate::failure::{Failure, FailureKind};
 use crate::instruction::Instruction;
 use crate::judge::Judge;
 use crate::line::{Line, SourceLine};
-use crate::nearest::{Grammar, with_nearest};
 use crate::progress::step_and_count;
 use crate::repair::with_tried_hint;
 use crate::situation::describe_roles;
@@ -117,7 +116,7 @@ impl Phrase<'_> {
         Ok(Judge::new(&task, timeline.recording(), timeline.moment()))
     }
 
-    /// Runs `parse` on the whole phrase. An error gets the same hints and suggestions as in a script.
+    /// Runs `parse` on the whole phrase. An error gets the same hints as in a script.
     fn parse<T>(self, parse: impl Fn(&mut Line<'_>) -> Result<T, ParseError>) -> Result<T, PhraseError> {
         let error = match parse_text(self.text, self.names, &parse) {
             Ok(parsed) => return Ok(parsed),
@@ -126,22 +125,11 @@ impl Phrase<'_> {
 
         // If the error's hint proposes a correction, check that the correction parses.
         let error = with_tried_hint(error, |text| parse_text(text, self.names, &parse).map(drop));
-
-        // Add "did you mean" suggestions. The search tries out its candidates through these callbacks.
-        let grammar = Grammar {
-            source: &|text| SourceLine::new(1, text).with_names(self.names),
-            parse: &|source| parse_to_end(source, &parse).map(drop),
-            fits_cluster: &|_| true,
-            is_header: false,
-            zones: None,
-            // Arbitrary servers: "a new leader is elected" gets the example "S2 or S3 leads".
-            successors: &[2, 3].map(raft_core::NodeId),
-        };
-        Err(PhraseError::Parse(with_nearest(error, self.text, &grammar)))
+        Err(PhraseError::Parse(error))
     }
 }
 
-/// Parses `text` as a single line, with the same length limit as in a script.
+/// Parses all of `text` as a single line, with the same length limit as in a script.
 fn parse_text<T>(
     text: &str,
     names: ServerNames,
@@ -150,14 +138,7 @@ fn parse_text<T>(
     if text.len() > SizeLimit::Line.bytes_max() {
         return Err(ParseError::in_line(1, ParseErrorKind::ExceedsLimit(SizeLimit::Line)));
     }
-    parse_to_end(&SourceLine::new(1, text).with_names(names), parse)
-}
-
-/// Runs `parse`, and fails unless it consumes the whole line.
-fn parse_to_end<T>(
-    source: &SourceLine<'_>,
-    parse: &impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
-) -> Result<T, ParseError> {
+    let source = SourceLine::new(1, text).with_names(names);
     let mut line = source.line();
     let parsed = parse(&mut line).map_err(|error| source.cause_of(error))?;
     line.expect_end().map_err(|error| source.cause_of(error))?;

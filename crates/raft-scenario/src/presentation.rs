@@ -18,11 +18,11 @@ use playground_text::{ServerNames, Text, grammar};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
 use crate::spelling::in_ascii;
-use names::{corrected_names, with_declared_spelling};
+use names::with_declared_spelling;
 
 pub(crate) use names::is_reserved_name;
 pub use names::parse_names;
-pub(crate) use width::{check_width, cut_to_width};
+pub(crate) use width::check_width;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
@@ -139,14 +139,11 @@ impl Presentation {
     }
 }
 
-/// Parses the rest of the line as server names. An error suggests corrected names.
+/// Parses the rest of the line as server names.
 fn expect_names(line: &mut Line<'_>) -> Result<ServerNames, ParseError> {
     let start = *line;
     let written = line.rest_before_comment();
-    parse_names(written).map_err(|why| {
-        let error = start.error(ParseErrorKind::Invalid(why));
-        start.with_example(error, &corrected_names(written))
-    })
+    parse_names(written).map_err(|why| start.error(ParseErrorKind::Invalid(why)))
 }
 
 /// The names that a line declares, if it does so correctly.

@@ -136,7 +136,7 @@ impl ServerSelector {
         let start = *line;
         let who = ServerSelector::parse(line)?;
         if who.is_group() || matches!(who, ServerSelector::List(_)) {
-            return Err(start.error(ParseErrorKind::Unmeant(mistakes::only_one_server())));
+            return Err(start.error(ParseErrorKind::Invalid(mistakes::only_one_server())));
         }
         let ServerSelector::AllWith(status) = who else {
             return Ok(who);

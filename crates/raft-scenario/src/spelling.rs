@@ -1,13 +1,13 @@
 //! Tolerates spelling: typographic variants of ASCII characters, plurals, synonyms and typing errors.
 //!
 //! There are two levels. The parser accepts what [`is_keyword`] matches, and for some verbs also [`is_tense_of`]. The
-//! looser [`nearest`] and [`resembles`] only find suggestions for a line that has been rejected.
+//! looser [`nearest`] only finds a suggestion for a line that has been rejected.
 
 mod similar;
 
 use unicode_normalization::char::decompose_canonical;
 
-pub(crate) use similar::{nearest, resembles};
+pub(crate) use similar::nearest;
 
 /// The distance from an ASCII character to its full-width form.
 const FULL_WIDTH_OFFSET: u32 = '！' as u32 - '!' as u32;

@@ -157,22 +157,17 @@ fn unreachable_disks_are_refused_at_their_line() {
 }
 
 #[test]
-fn an_impossible_log_is_shortened_until_it_fits() {
-    for (above, refused, suggested) in [
-        ("", "log of S1: 0", "log of S1: empty"),
-        ("", "log of S1, S2: [1:x=3, 2, 1]", "log of S1, S2: 1:x=3, 2"),
-        (
-            "",
-            r#"log of S1: 1:x="a b" 2:y="c, d" 1"#,
-            r#"log of S1: 1:x="a b" 2:y="c, d""#,
-        ),
-        ("", "log of S1: 1 100", "log of S1: 1"),
-        ("log of S1: 1 2", "log of S2: 1 1 2 # a comment", "log of S2: 1 1"),
-        ("term of S2, S3: 1", "log of S1: 1 2", "log of S1: 1"),
+fn an_impossible_log_gets_a_line_to_change() {
+    for (head, blamed) in [
+        ("log of S1, S2: [1:x=3, 2, 1]", "log of S1, S2: [1:x=3, 2, 1]"),
+        ("log of S1: 1 2\nlog of S2: 1 1 2", "log of S1: 1 2"),
+        ("term of S2, S3: 1\nlog of S1: 1 2", "term of S2, S3: 1"),
     ] {
-        let parse = |line| Scenario::parse(&scenario_text(&format!("{above}\n{line}"), "at 1 ms"));
-        assert_eq!(parse(refused).expect_err(refused).nearest(), [suggested]);
-        parse(suggested).expect(suggested);
+        let error = Scenario::parse(&scenario_text(head, "at 1 ms")).expect_err(head);
+        assert!(
+            error.to_string().contains(&format!("change or remove \"{blamed}\"")),
+            "{error}"
+        );
     }
 }
 

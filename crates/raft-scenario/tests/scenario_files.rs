@@ -228,7 +228,7 @@ fn misplaced_lines_get_a_hint() {
         (
             "text: A text that\ngoes on.",
             "line 3, column 1: expected a setting, like \"servers: 3\", or a step, like \"at 0 ms:\" or \"when S1 \
-             leads:\", found \"goes\"; indent continuation lines (an example of a valid line: \"servers: 3\")",
+             leads:\", found \"goes\"; indent continuation lines",
         ),
     ]);
 }

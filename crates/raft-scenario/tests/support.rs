@@ -10,7 +10,12 @@ pub(crate) const HEAD: &str = "title: t\n标题：题\ntext: t\n说明：文\n";
 /// The error for a scenario that continues [`HEAD`] with these lines, or "no error".
 pub(crate) fn parse_error(rest: &str) -> String {
     let scenario = Scenario::parse_without_suggestions(&format!("{HEAD}{rest}"), ServerNames::default());
-    scenario.map_or_else(|error| error.to_string(), |_| "no error".to_string())
+    let Err(mut error) = scenario else {
+        return "no error".to_string();
+    };
+    // These lists are long, and `suggestions.rs` tests them.
+    error.next_keywords = None;
+    error.to_string()
 }
 
 /// Replays the recording of a played script. Returns a description of the problem if the history differs, and an empty

@@ -81,7 +81,7 @@ fn every_suggested_wording_parses() {
     let mut refused = Vec::new();
     for lang in Lang::ALL {
         let catalog = playground_text::all(lang).filter(|(topic, ..)| TOPICS.contains(topic));
-        let advice = ADVICE.iter().map(|(_, advice)| advice().text(lang));
+        let advice = ADVICE.iter().map(|(_, advice)| advice.text().text(lang));
         for text in catalog.map(|(.., text)| text).chain(advice) {
             for wording in suggested_wordings(&text) {
                 count += 1;

@@ -10,7 +10,7 @@ use super::{Annotation, Highlight, Lifeline, NoteOwner};
 use crate::LocalizedText;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
-use crate::presentation::{check_width, cut_to_width};
+use crate::presentation::check_width;
 use crate::server_selector::ServerSelector;
 
 /// The longest note that fits on two lines of the smallest card.
@@ -157,14 +157,9 @@ fn parse_note_text(line: &Line<'_>, columns_max: u64) -> Result<LocalizedText, P
     let Err(why) = check_width(en.trim(), columns_max).and(check_width(zh.trim(), columns_max)) else {
         return Ok(LocalizedText::of(en, zh));
     };
-
-    // The note is too long, so suggest a shortened one.
-    let mut shortened = vec![cut_to_width(en, columns_max), cut_to_width(zh, columns_max)];
-    shortened.dedup();
-    let error = line
+    Err(line
         .error(ParseErrorKind::Invalid(why))
-        .with_hint(hints::shorten_note());
-    Err(line.with_example(error, &shortened.join(" | ")))
+        .with_hint(hints::shorten_note()))
 }
 
 /// Whether the words after "ask" are a server and "to".
@@ -201,7 +196,7 @@ impl Highlight {
             let last = line.after_keyword(&["to"], |line| line.integer_up_to(first + RANGE_MAX, grammar::index()))?;
             let indexes = first..=last.unwrap_or(first);
             if indexes.is_empty() {
-                return Err(start.error(ParseErrorKind::Unmeant(mistakes::reversed_indexes())));
+                return Err(start.error(ParseErrorKind::Invalid(mistakes::reversed_indexes())));
             }
             Ok(indexes.map(Index).map(Highlight::Entry).collect())
         } else if line.is_at_client() {

@@ -93,7 +93,7 @@ impl EventFilter {
         let start = *line;
         let filter = MessageFilter::parse(line)?;
         if !filter.can_involve_server(fate) {
-            return Err(start.error(ParseErrorKind::Unmeant(mistakes::impossible_message())));
+            return Err(start.error(ParseErrorKind::Invalid(mistakes::impossible_message())));
         }
         Ok(EventFilter::Message(fate, filter))
     }

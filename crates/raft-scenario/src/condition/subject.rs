@@ -143,7 +143,7 @@ impl Condition {
         for who in subjects {
             let positive = condition_for(who.clone());
             if positive.contradicts_subject() {
-                return Err(start.error(ParseErrorKind::Unmeant(mistakes::subject_is_endpoint())));
+                return Err(start.error(ParseErrorKind::Invalid(mistakes::subject_is_endpoint())));
             }
             alternatives.push(match negation {
                 Some(negation) => negation.apply(&condition_for, who, start)?,

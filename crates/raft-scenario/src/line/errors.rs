@@ -4,7 +4,9 @@
 //!
 //! - A *hint* is a sentence for the author, such as 'did you mean "crash"?'.
 //! - A *repair* is the whole line with the hint applied, so that the parser can test the hint before giving it.
-//! - An *example* is a valid line that begins like the author's.
+//! - The *next keywords* are those that the parser would have accepted. They are listed if there is no hint.
+//!
+//! Only spelling, punctuation and units are corrected. A line is never reworded, because that could change its meaning.
 //!
 //! The parser reads `source.ascii`, a normalized copy of the line, while columns and quotations refer to the original,
 //! `source.written`. When `source.hides_errors` is set, the caller will discard the error, so it needs no help.
@@ -13,7 +15,7 @@ use playground_text::{Text, hints};
 
 use super::{Line, Offer, QUOTED_CHARS_MAX};
 use crate::advice::advice;
-use crate::error::{NameKind, NearestLines, ParseError, ParseErrorKind, Repair};
+use crate::error::{NameKind, ParseError, ParseErrorKind, Repair};
 use crate::repair;
 use crate::spelling::{is_cjk, nearest};
 
@@ -60,15 +62,6 @@ impl Line<'_> {
             ..*self
         };
         self.suggest(error, &end, wording, repair::write(wording))
-    }
-
-    /// Adds an example of a valid line: this line up to the cursor, followed by `rest`.
-    pub(crate) fn with_example(&self, error: ParseError, rest: &str) -> ParseError {
-        let example = format!("{} {rest}", self.written_since(&self.beginning()));
-        ParseError {
-            nearest: Some(Box::new(NearestLines::Example(example))),
-            ..error
-        }
     }
 
     /// The error for a line that does not continue with `what`.

@@ -189,7 +189,7 @@ impl<'a> Line<'a> {
         if !word.is_empty() && !self.source.keys.is_plausible(word) {
             let message = mistakes::unused_key(word);
             if self.source.keys.is_complete {
-                return Err(self.error(ParseErrorKind::Unmeant(message)));
+                return Err(self.error(ParseErrorKind::Invalid(message)));
             }
             self.warn(message);
         }

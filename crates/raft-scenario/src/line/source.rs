@@ -8,12 +8,13 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use playground_text::{ServerNames, Text};
+use playground_text::{ServerNames, Text, hints};
 
 use super::verbs::Inflection;
 use super::{Line, Offer};
-use crate::error::ParseError;
+use crate::error::{ParseError, ParseErrorKind};
 use crate::keys::Keys;
+use crate::lists::one_of_many;
 use crate::spelling::in_ascii;
 use crate::warning::Warning;
 
@@ -93,8 +94,31 @@ impl<'a> SourceLine<'a> {
     }
 
     /// The error to report for this line: the exceeded size limit if there was one, or else the parser's final error.
-    pub(crate) fn cause_of(&self, error: ParseError) -> ParseError {
-        self.exceeded.get().cloned().unwrap_or(error)
+    pub(crate) fn cause_of(&self, mut error: ParseError) -> ParseError {
+        if let Some(exceeded) = self.exceeded.get() {
+            return exceeded.clone();
+        }
+        if matches!(
+            error.kind,
+            ParseErrorKind::Expected { .. } | ParseErrorKind::Unknown { .. }
+        ) {
+            error.next_keywords = self.describe_next_keywords(error.column).map(Box::new);
+        }
+        error
+    }
+
+    /// Lists the keywords at the furthest position that the parser has reached, unless that is before `column`.
+    fn describe_next_keywords(&self, column: usize) -> Option<Text> {
+        let (at, keywords) = self.tried.borrow().iter().rev().find_map(|(&at, tried)| {
+            let preferred = tried.iter().filter(|(_, offer)| *offer == Offer::Preferred);
+            let keywords: Vec<&str> = preferred.map(|(words, _)| *words).collect();
+            (!keywords.is_empty() && self.chars_before(at) + 1 >= column).then_some((at, keywords))
+        })?;
+        let keywords = one_of_many(keywords);
+        Some(match self.original(0, at).split_whitespace().next_back() {
+            Some(last_word) => hints::keywords_after(last_word, keywords),
+            None => hints::first_keywords(keywords),
+        })
     }
 
     /// The line as it was written, up to the comment that the parser has found in it.

@@ -26,6 +26,8 @@ pub(super) struct Inflection {
     replaces_article: bool,
     /// The position of a verb that can be in any tense, like the "crash" of "did not crash".
     any_tense_at: Option<usize>,
+    /// The position after an auxiliary "has". Every phrase is tried there, although few make sense.
+    pub(super) participle_at: Option<usize>,
 }
 
 impl Inflection {
@@ -133,6 +135,7 @@ impl Line<'_> {
     /// Lets "crashes", "did crash" and "has crashed" all continue as "crashed".
     pub(crate) fn ignore_tense(&mut self) {
         let is_perfect = self.accept_word("has");
+        self.inflection.participle_at = is_perfect.then_some(self.at);
         self.accept_word("did");
         // "has log 1 2" must not match "logged", so after "has" only an irregular participle like "taken" may stand
         // for another tense. A regular one like "crashed" already matches the grammar's past tense.

@@ -5,7 +5,7 @@
 use playground_text::{ServerNames, Text, mistakes};
 use raft_sim::Config;
 
-use super::width::{check_width, cut_to_width};
+use super::width::check_width;
 use crate::line::{Line, SourceLine};
 use crate::server_selector::ServerSelector;
 use crate::spelling::{in_ascii, len_of_name};
@@ -80,33 +80,6 @@ fn check_name(name: &str, earlier_names: &[String]) -> Result<(), Text> {
 /// Whether all of `text` matches `name`, ignoring ASCII case and typographic variants.
 fn is_same_name(text: &str, name: &str) -> bool {
     len_of_name(text, name) == Some(text.len())
-}
-
-/// Repairs an invalid list of names, so that an error can suggest the result: "a=b, db, db" becomes "a-b, db, db-3".
-///
-/// Punctuation becomes a hyphen, and long names are shortened. A name that is still invalid gets its server's number as
-/// a suffix or, if that does not help, is replaced by the default name.
-pub(super) fn corrected_names(list: &str) -> String {
-    let given = list.split(COMMAS).filter(|name| !name.trim().is_empty());
-    let mut names: Vec<String> = Vec::new();
-    for (number, name) in (1..=Config::SERVERS_MAX).zip(given) {
-        let mut hyphenated = name.to_owned();
-        for sign in PUNCTUATION {
-            hyphenated = hyphenated.replace(sign, "-");
-        }
-        let shortened = cut_to_width(&hyphenated, NAME_COLUMNS_MAX);
-        let candidates = [shortened.to_owned(), format!("{shortened}-{number}")];
-        let corrected = candidates.into_iter().find(|candidate| can_append(&names, candidate));
-        names.push(corrected.unwrap_or_else(|| format!("S{number}")));
-    }
-    names.join(", ")
-}
-
-/// Whether the list still parses with `name` at its end.
-fn can_append(names: &[String], name: &str) -> bool {
-    let mut extended = names.to_vec();
-    extended.push(name.to_owned());
-    parse_names(&extended.join(",")).is_ok()
 }
 
 /// Whether a name in lower case is like `s2` or `c1`.

@@ -20,23 +20,6 @@ pub(crate) fn check_width(text: &str, columns_max: u64) -> Result<(), Text> {
     }
 }
 
-/// The beginning of a text that fits into the picture. It ends with a whole word, if one fits.
-pub(crate) fn cut_to_width(text: &str, columns_max: u64) -> &str {
-    let text = text.trim();
-    let mut columns = 0;
-    let mut last_space = None;
-    for (offset, letter) in text.char_indices() {
-        if letter == ' ' {
-            last_space = Some(offset);
-        }
-        columns += columns_of(letter);
-        if columns > columns_max {
-            return &text[..last_space.unwrap_or(offset)];
-        }
-    }
-    text
-}
-
 /// A Chinese character is as wide as two letters.
 fn columns_of(letter: char) -> u64 {
     if is_cjk(letter) { 2 } else { 1 }

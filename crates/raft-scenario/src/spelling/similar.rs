@@ -1,12 +1,8 @@
-//! Finds the keyword that an author may have meant by a rejected word: a synonym, a related form or a typing error.
+//! Finds the keyword that an author may have meant by a rejected word: a synonym or a typing error.
 //! The results are only suggested, never accepted silently.
 
-use super::{is_keyword, is_tense_of};
-
-/// Shorter words and stems resemble each other by accident.
+/// Shorter words resemble each other by accident.
 const SIMILAR_LEN_MIN: usize = 4;
-/// How many letters can follow the common stem in the shorter of two related words.
-const ENDING_LEN_MAX: usize = 2;
 
 /// Words that mean the same as a keyword, in both languages. The parser rejects them and suggests the keyword.
 const SYNONYMS: &[(&str, &[&str])] = &[
@@ -86,28 +82,6 @@ fn keyword_for_synonym(word: &str, keywords: &[&str]) -> Option<&'static str> {
 fn number_glued_to<'a>(keyword: &str, word: &'a str) -> Option<&'a str> {
     let (start, rest) = word.split_at_checked(keyword.len())?;
     (start.eq_ignore_ascii_case(keyword) && rest.starts_with(|char: char| char.is_ascii_digit())).then_some(rest)
-}
-
-/// Whether a word is a misspelling, a synonym or another form of a keyword.
-pub(crate) fn resembles(token: &str, keyword: &str) -> bool {
-    let pairs = token.bytes().zip(keyword.bytes());
-    let common_prefix_len = pairs.take_while(|(one, other)| one.eq_ignore_ascii_case(other)).count();
-    let has_same_stem =
-        common_prefix_len >= SIMILAR_LEN_MIN && common_prefix_len + ENDING_LEN_MAX >= token.len().min(keyword.len());
-    let mut synonyms = SYNONYMS
-        .iter()
-        .filter(|(word, _)| *word == keyword)
-        .flat_map(|(_, synonyms)| *synonyms);
-    has_same_stem
-        || ends_compound(token, keyword)
-        || ends_compound(keyword, token)
-        || synonyms.any(|synonym| is_keyword(token, synonym))
-        || (common_prefix_len > 0 && (is_tense_of(token, keyword) || is_mistyped(token, keyword)))
-}
-
-/// Whether `whole` is a compound that ends with `part`, as "InstallSnapshot" ends with "snapshot".
-fn ends_compound(part: &str, whole: &str) -> bool {
-    part.len() >= SIMILAR_LEN_MIN && whole.contains(char::is_uppercase) && whole.to_ascii_lowercase().ends_with(part)
 }
 
 /// Whether a token is the keyword apart from spaces, hyphens and one slip of the finger: a letter that is added,
