@@ -249,8 +249,21 @@ fn servers_are_in_state(who: &ServerSelector, state: &ServerState, polarity: Pol
     }
     // "nobody believes S1 leads" is about the servers that are up.
     let must_be_up = matches!(who, ServerSelector::Anybody) && state.is_volatile_knowledge();
-    who.holds_for(world, |id| {
-        if must_be_up && world.node_of(id).is_none() {
+    // "nobody can reach zone east" is about the servers outside that zone.
+    let insiders = match (who, state) {
+        (
+            ServerSelector::Anybody,
+            ServerState::Reaches(peers @ (ServerSelector::List(_) | ServerSelector::Zone(_)), true),
+        ) => peers.ids(world),
+        _ => Vec::new(),
+    };
+    // A server can vote for itself and have beliefs about itself. Any other relation takes two servers.
+    let others = match state.positive() {
+        ServerState::VotedFor(_) | ServerState::Believes(_) => None,
+        _ => state.peers(),
+    };
+    who.holds_toward(others, world, |id| {
+        if insiders.contains(&id) || (must_be_up && world.node_of(id).is_none()) {
             Ok(false)
         } else {
             state.evaluate(id, polarity, context)

@@ -196,6 +196,16 @@ impl ServerSelector {
         self.holds_for(world, |id| if id == subject { Ok(!self.is_any()) } else { holds(id) })
     }
 
+    /// Like [`ServerSelector::holds_for`], for how these servers relate to `peers`. A subject that names no server
+    /// leaves out a single peer: "nobody can reach S1" and "everybody follows S1" are about the other servers.
+    pub(crate) fn holds_toward(&self, peers: Option<&Self>, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
+        let means_others = self.is_any() || matches!(self, Self::Everybody | Self::Followers);
+        match peers.map(|peers| peers.ids(world)).as_deref() {
+            Some(&[peer]) if means_others => self.holds_for_peers(peer, world, holds),
+            _ => self.holds_for(world, holds),
+        }
+    }
+
     /// Fails if the selector names an unknown zone. Unlike a missing leader or server, a zone can never appear later.
     pub(crate) fn check_zone(&self, world: &World) -> Result<(), Unknown> {
         match self {

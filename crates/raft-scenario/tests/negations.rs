@@ -308,3 +308,20 @@ fn a_snapshot_on_disk_can_be_read() {
         &[("S1, S2 logged a value", Ok(true))],
     );
 }
+
+#[test]
+fn a_server_is_not_compared_with_itself() {
+    assert_truths(
+        "isolate S1; write z=1 by c2 to S1",
+        &[
+            ("somebody can reach the leader", Ok(false)),
+            ("everybody cannot reach S1", Ok(true)),
+            ("somebody has the log of S1 or somebody has caught up", Ok(false)),
+            ("S1 believes somebody has entry 4", Ok(false)),
+            ("nobody can reach S2, S3", Ok(true)),
+            ("everybody follows S1", Ok(true)),
+            ("somebody can reach S2 and a majority has the log of S2", Ok(true)),
+        ],
+    );
+    assert_truths("isolate S3; time out S3", &[("nobody voted for S3", Ok(false))]);
+}

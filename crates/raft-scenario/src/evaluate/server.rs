@@ -115,7 +115,7 @@ impl Belief {
             Belief::Leader(who) => polarity.refers_to(who.as_ref(), node.and_then(Node::leader), world),
             Belief::HasEntry(who, index) => who.holds_for(world, |id| {
                 if id == server.id() {
-                    return Ok(leader.is_some() && server.log().last_index() >= *index);
+                    return Ok(!who.is_any() && leader.is_some() && server.log().last_index() >= *index);
                 }
                 Ok(progress(id)?.is_some_and(|peer| peer.match_index >= *index))
             }),
