@@ -3,6 +3,7 @@
 //! A condition about state reads the [`World`], and a condition about events reads the [`EventTally`]. The result is a
 //! [`Truth`]: true, false or unknown. Unknown is its `Err`, so `?` passes it on, and "not" leaves it unknown.
 
+mod events;
 mod peers;
 mod server;
 
@@ -15,7 +16,7 @@ use crate::tally::{Epoch, EventTally};
 use crate::times::Times;
 use crate::truth::{self, Truth, Unknown};
 use peers::Polarity;
-use raft_sim::{Client, ClientId, Property, PropertyKind, World};
+use raft_sim::{Client, Property, PropertyKind, World};
 use server::term_of;
 
 pub(crate) use server::{count_votes, has_logged, vote_of};
@@ -85,7 +86,7 @@ impl Condition {
     }
 
     fn evaluate(&self, polarity: Polarity, context: Context<'_>) -> Truth {
-        let Context { world, tally, since } = context;
+        let Context { world, tally, .. } = context;
         tally.add_work(1);
         self.check_zones(world)?;
         Ok(match self {
@@ -97,19 +98,8 @@ impl Condition {
             Condition::Server(who, state) => servers_are_in_state(who, state, polarity, context)?,
 
             // Events on servers.
-            Condition::Happened(who, event) => {
-                who.holds_for(world, |id| event.has_happened(id, Times::AtLeast(1), polarity, context))?
-            }
-            // "somebody crashed twice" adds up the events of all servers.
-            Condition::HappenedTimes(who @ ServerSelector::Anybody, event, times)
-                if !event.peers().is_some_and(|peers| polarity.checks_each(peers)) =>
-            {
-                let count = |id| tally.event_count(event, id, since, world);
-                times.fit(who.ids(world).into_iter().map(count).sum())
-            }
-            Condition::HappenedTimes(who, event, times) => {
-                who.holds_for(world, |id| event.has_happened(id, *times, polarity, context))?
-            }
+            Condition::Happened(who, event) => event.has_happened(who, Times::AtLeast(1), polarity, context)?,
+            Condition::HappenedTimes(who, event, times) => event.has_happened(who, *times, polarity, context)?,
             Condition::Ever(event) => event.has_ever_happened(context) || event.is_committed_at_start(context),
 
             // Clients.
@@ -153,9 +143,7 @@ impl EventFilter {
 
     /// Whether the event has happened on any server, even before `context.since`.
     fn has_ever_happened(&self, context: Context<'_>) -> bool {
-        let Context { world, tally, .. } = context;
-        let mut servers = world.servers().iter();
-        servers.any(|server| tally.event_count(self, server.id(), Epoch::FIRST, world) > 0)
+        context.tally.server_events(self, Epoch::FIRST).count(|_| true) > 0
     }
 
     /// For "x=1 is committed" or "entry 2 is committed": whether that entry is already committed in the logs that the
@@ -182,34 +170,6 @@ impl EventFilter {
             }
             _ => false,
         }
-    }
-
-    /// With a group as its peer, as in "got a vote from everybody", the event must involve each server of the group.
-    fn has_happened(&self, on: NodeId, times: Times, polarity: Polarity, context: Context<'_>) -> Truth {
-        let Context { world, tally, since } = context;
-        let fits = |peer| Ok(times.fit(tally.event_count_with_peer(self, on, peer, since, world)));
-        match self.peers() {
-            Some(group) if polarity.checks_each(group) => group.holds_for_peers(on, world, |peer| fits(Some(peer))),
-            _ => fits(None),
-        }
-    }
-}
-
-impl ClientState {
-    fn has_happened(&self, client: ClientId, times: Times, polarity: Polarity, context: Context<'_>) -> Truth {
-        let Context { world, tally, since } = context;
-        let fits = |event: &ClientState| Ok(times.fit(tally.client_event_count(client, event, since, world)));
-        let ClientState::TurnedAway { by, to } = self else {
-            return fits(self);
-        };
-        polarity.involves(by.as_ref(), world, |by| {
-            polarity.involves(to.as_ref(), world, |to| {
-                fits(&ClientState::TurnedAway {
-                    by: by.cloned(),
-                    to: to.cloned(),
-                })
-            })
-        })
     }
 }
 

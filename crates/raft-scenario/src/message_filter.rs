@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use playground_text::{grammar, mistakes};
 use raft_core::session::ClientId;
-use raft_core::{Body, Index, Payload, Term};
+use raft_core::{Body, Index, NodeId, Payload, Term};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::failure::FailureKind;
@@ -38,9 +38,9 @@ pub enum Endpoint {
 
 impl Endpoint {
     /// Whether this selects a message's actual sender or receiver.
-    fn includes(&self, actual: &Endpoint, world: &World) -> bool {
+    fn includes(&self, actual: &Endpoint, selects: impl Fn(&ServerSelector, NodeId) -> bool) -> bool {
         match (self, actual) {
-            (Endpoint::Server(who), Endpoint::Server(ServerSelector::Server(id))) => who.ids(world).contains(id),
+            (Endpoint::Server(who), Endpoint::Server(ServerSelector::Server(id))) => selects(who, *id),
             (end, actual) => end == actual,
         }
     }
@@ -210,6 +210,11 @@ impl MessageFilter {
     }
 
     pub fn matches(&self, in_flight: &InFlight, world: &World) -> bool {
+        self.matches_with(in_flight, |who, id| who.ids(world).contains(&id))
+    }
+
+    /// Like [`MessageFilter::matches`], but `selects` decides whether a selector includes a server.
+    pub(crate) fn matches_with(&self, in_flight: &InFlight, selects: impl Fn(&ServerSelector, NodeId) -> bool) -> bool {
         let packet = &in_flight.packet;
         let (from, to) = sender_and_receiver(packet);
         let has_term = |term: Term| matches!(packet, Packet::Raft(message) if message.term == term);
@@ -218,8 +223,8 @@ impl MessageFilter {
             && self.of_term.is_none_or(has_term)
             && self.with_entry.is_none_or(|index| has_entry(packet, index))
             && self.with_write.as_ref().is_none_or(|write| has_write(packet, write))
-            && self.from.as_ref().is_none_or(|end| end.includes(&from, world))
-            && self.to.as_ref().is_none_or(|end| end.includes(&to, world))
+            && self.from.as_ref().is_none_or(|end| end.includes(&from, &selects))
+            && self.to.as_ref().is_none_or(|end| end.includes(&to, &selects))
     }
 }
 

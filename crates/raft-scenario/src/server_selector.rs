@@ -11,6 +11,7 @@ use crate::truth::{self, Truth, Unknown};
 use raft_sim::{Server, World};
 
 /// One or more servers. Roles are looked up when the instruction is carried out or the condition is evaluated.
+/// `evaluate/events.rs` has the exceptions for past events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerSelector {
     /// "S1".

@@ -2,7 +2,7 @@
 //!
 //! Each event is examined once, right after it happens, and counted under the [`CountKey`]s that the script asks about.
 //! A role like "the leader" can refer to a different server each time a condition is evaluated, so events are counted
-//! separately for each pair of servers involved.
+//! separately for each pair of servers involved, and for the roles that they had.
 //!
 //! [`EventTally::new`] must see every condition in advance: it registers what to count, and any other count stays zero.
 //! The caller divides the history into [`Epoch`]s. Each count remembers its value at the start of an epoch, so that a
@@ -12,6 +12,7 @@
 
 mod counting;
 mod epoch;
+mod participant;
 mod queries;
 
 use std::cell::{Cell, RefCell};
@@ -24,9 +25,12 @@ use raft_core::{Index, NodeId, Payload, Term};
 use crate::condition::{ClientState, Condition, EventFilter, ServerEvent, ServerState};
 use crate::message_filter::{MessageFate, MessageFilter};
 use epoch::Count;
+use participant::Participants;
 use raft_sim::{InFlight, MessageId, Operation, World, kv};
 
 pub(crate) use epoch::Epoch;
+pub(crate) use participant::{Participant, PastRole};
+pub(crate) use queries::Events;
 
 /// What a condition about events asks for, apart from the servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -52,19 +56,14 @@ enum CountKey {
 
 /// The server on which an event happened, and the other server involved, if any.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct EventServers {
-    on: Option<NodeId>,
-    peer: Option<NodeId>,
+pub(crate) struct EventServers {
+    pub(crate) on: Option<Participant>,
+    pub(crate) peer: Option<Participant>,
 }
 
 impl EventServers {
     /// For an event that only involves a client.
     const NONE: EventServers = EventServers { on: None, peer: None };
-
-    /// Whether the event happened on this server and, if a peer is given, involved that peer.
-    fn match_pair(self, on: NodeId, peer: Option<NodeId>) -> bool {
-        self.on == Some(on) && (peer.is_none() || peer == self.peer)
-    }
 }
 
 /// The messages that a condition asks for.
@@ -73,20 +72,14 @@ struct WatchedMessages {
     fate: MessageFate,
     filter: MessageFilter,
     /// Keyed by the server that sends or receives the messages, and its peer.
-    counts: HashMap<EventServers, MessageCount>,
-}
-
-#[derive(Clone, Debug)]
-struct MessageCount {
-    /// The first of the counted messages. All have the same sender and receiver, so a query only tests this one.
-    first: InFlight,
-    count: Count,
+    counts: HashMap<EventServers, Count>,
 }
 
 /// What the tally remembers besides counts. It is not kept by epoch, so a caller that may rewind saves a copy for
 /// [`EventTally::forget_since`].
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LatestState {
+    participants: Participants,
     /// The latest call of each client.
     calls: HashMap<ClientId, (Serial, Operation)>,
     /// The latest answer to each client.
@@ -230,8 +223,8 @@ impl EventTally {
             count.forget_since(epoch);
         }
         for watched in &mut self.messages {
-            for messages in watched.counts.values_mut() {
-                messages.count.forget_since(epoch);
+            for count in watched.counts.values_mut() {
+                count.forget_since(epoch);
             }
         }
         // The logs are rewound too, so earlier comparisons no longer hold.

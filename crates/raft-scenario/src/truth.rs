@@ -16,6 +16,8 @@ pub enum Unknown {
     NoServer(NodeId),
     NoLeader,
     NoZone,
+    /// The answer depends on which server a role like "the leader" refers to in a past event.
+    UnclearRole,
 }
 
 impl Unknown {
@@ -26,6 +28,7 @@ impl Unknown {
             Unknown::NoServer(server) => failures::server_is_missing(server.0),
             Unknown::NoLeader => failures::leader_is_missing(),
             Unknown::NoZone => failures::zone_is_missing(),
+            Unknown::UnclearRole => failures::role_is_unclear(),
         }
     }
 }

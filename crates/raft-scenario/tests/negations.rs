@@ -325,3 +325,63 @@ fn a_server_is_not_compared_with_itself() {
     );
     assert_truths("isolate S3; time out S3", &[("nobody voted for S3", Ok(false))]);
 }
+
+/// S1 crashes as the leader, S3 takes over, and S1 returns as a follower.
+const FAILOVER: &str = "take a snapshot on S1; crash S1\n+30 ms: time out S3\nwhen S3 leads: restart S1";
+
+#[test]
+fn an_event_that_ends_a_role_is_about_the_server_that_had_it() {
+    assert_truths(
+        FAILOVER,
+        &[
+            ("the leader crashed once and the leader restarted", Ok(true)),
+            ("the leader did not crash", Ok(false)),
+            ("the crashed servers never restarted", Ok(false)),
+            ("a candidate was elected in term 2", Ok(true)),
+            ("S2 granted a candidate twice", Ok(true)),
+            (
+                "S2 got RequestVote from a candidate and a candidate sent RequestVote",
+                Ok(true),
+            ),
+            ("a candidate crashed or the leader stepped down", Ok(false)),
+        ],
+    );
+    assert_truths(
+        "crash S3",
+        &[("a follower crashed and the leader never crashed", Ok(true))],
+    );
+    assert_truths(
+        "set options: check-quorum; isolate S1\nwhen the leader lost its quorum",
+        &[("S1 is a follower", Ok(true))],
+    );
+}
+
+#[test]
+fn any_other_event_is_about_the_server_that_has_the_role_now() {
+    assert_truths(
+        FAILOVER,
+        &[
+            (
+                "the leader became a candidate once and S2 granted the leader once",
+                Ok(true),
+            ),
+            ("the leader applied x=1 once", Ok(true)),
+            ("the leader was elected in term 1", Ok(false)),
+            ("everybody got entries from S1", Ok(true)),
+        ],
+    );
+}
+
+#[test]
+fn a_role_that_could_mean_either_server_makes_an_event_unknown() {
+    let unclear = Err(Unknown::UnclearRole);
+    assert_truths(
+        FAILOVER,
+        &[
+            ("the leader never took a snapshot", unclear),
+            ("S2 never got entries of term 1 from the leader", unclear),
+            ("a follower crashed", unclear),
+            ("the crashed server was never elected", unclear),
+        ],
+    );
+}

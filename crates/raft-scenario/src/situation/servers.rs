@@ -108,9 +108,7 @@ impl ServerAspect {
             },
             Self::Links => describe_links(server, subject, context.world),
             Self::EventCount(event) => {
-                let count = context
-                    .tally
-                    .event_count(event, server.id(), context.since, context.world);
+                let count = event.count_on(server.id(), context);
                 situations::event_count(subject, count as u64)
             }
             Self::Entries => situations::entries(subject, log.last_index().0),

@@ -10,13 +10,12 @@
 
 use raft_core::aliases::TimeoutNowReceived;
 use raft_core::session::{ClientId, Serial};
-use raft_core::{EntriesRejection, Index, NodeId, Payload, Reason, Refusal, VoteDenial};
+use raft_core::{Body, EntriesRejection, Index, NodeId, Payload, Reason, Refusal, VoteDenial};
 
-use super::{ClientAnswer, Count, CountKey, EventServers, EventTally, KeyValue, MessageCount, key_and_value};
+use super::{ClientAnswer, CountKey, EventServers, EventTally, KeyValue, Participant, key_and_value};
 use crate::condition::{DenialReason, ServerEvent};
 use crate::message_filter::MessageFate;
 use crate::refusal::refused_request;
-use crate::server_selector::ServerSelector;
 use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, RetryReason, Server, World, kv};
 
 impl EventTally {
@@ -34,6 +33,9 @@ impl EventTally {
         }
         if let Some((Some(by), request)) = refused_request(events) {
             self.add_event(ServerEvent::RefusedTo(request), Some(by));
+        }
+        if self.needs_events() {
+            self.latest.participants.update(world);
         }
     }
 
@@ -53,7 +55,22 @@ impl EventTally {
     }
 
     fn add_event_with_peer(&mut self, event: ServerEvent, on: Option<NodeId>, peer: Option<NodeId>) {
-        self.add(&CountKey::Server(event), EventServers { on, peer });
+        let mut servers = self.servers_before(on, peer);
+        if matches!(
+            event,
+            ServerEvent::Granted | ServerEvent::GrantedPreVote | ServerEvent::Denied(_)
+        ) {
+            servers.peer = peer.map(Participant::asking_for_vote);
+        }
+        self.add(&CountKey::Server(event), servers);
+    }
+
+    fn servers_before(&self, on: Option<NodeId>, peer: Option<NodeId>) -> EventServers {
+        let before = |id| self.latest.participants.before(id);
+        EventServers {
+            on: on.map(before),
+            peer: peer.map(before),
+        }
     }
 
     /// Counts one event, if a condition has registered its key.
@@ -183,7 +200,7 @@ impl EventTally {
             RetryReason::Refused(Refusal::Transferring { to }) => Some(to),
             _ => why.leader(),
         };
-        self.add(&CountKey::TurnedAway(client), EventServers { on: Some(from), peer });
+        self.add(&CountKey::TurnedAway(client), self.servers_before(Some(from), peer));
     }
 
     /// Counts an answer for conditions like "c1 was told x=1", and remembers it as the client's latest.
@@ -223,25 +240,21 @@ impl EventTally {
             Packet::Request(request) => (None, Some(request.to)),
             Packet::Reply(reply) => (Some(reply.from), None),
         };
+        let is_sent = fate == MessageFate::Sent;
+        let peer = if is_sent { to } else { from };
+        let mut servers = self.servers_before(Some(on), peer);
+        if is_sent {
+            // A server sends its first messages in the same step in which it takes on a role.
+            servers.on = Some(self.latest.participants.after(on, world));
+        }
+        if peer == candidate_of(&in_flight.packet) {
+            servers.peer = peer.map(Participant::asking_for_vote);
+        }
         for watched in self.messages.iter_mut().filter(|watched| watched.fate == fate) {
-            // Match only the content here, by overriding the filter's servers with the message's own. Roles like "the
-            // leader" are resolved later, when the condition is evaluated.
-            let mut filter = watched.filter.clone();
-            if let Some(id) = from {
-                filter = filter.sent_by(ServerSelector::Server(id));
-            }
-            if let Some(id) = to {
-                filter = filter.received_by(ServerSelector::Server(id));
-            }
             self.work.set(self.work.get() + 1);
-            if filter.matches(in_flight, world) {
-                let peer = if fate == MessageFate::Sent { to } else { from };
-                let servers = EventServers { on: Some(on), peer };
-                let counted = watched.counts.entry(servers).or_insert_with(|| MessageCount {
-                    first: in_flight.clone(),
-                    count: Count::default(),
-                });
-                counted.count.add(self.epoch);
+            // The filter's servers are resolved later, when the condition is evaluated.
+            if watched.filter.matches_with(in_flight, |_, _| true) {
+                watched.counts.entry(servers).or_default().add(self.epoch);
             }
         }
     }
@@ -290,6 +303,16 @@ impl From<VoteDenial> for DenialReason {
             VoteDenial::LogBehind { .. } => DenialReason::Log,
             VoteDenial::LeaderAlive { .. } => DenialReason::Leader,
         }
+    }
+}
+
+/// The server whose election a message belongs to.
+fn candidate_of(packet: &Packet) -> Option<NodeId> {
+    let Packet::Raft(message) = packet else { return None };
+    match message.body {
+        Body::RequestVote { .. } | Body::RequestPreVote { .. } => Some(message.from),
+        Body::RequestVoteReply { .. } | Body::RequestPreVoteReply { .. } => Some(message.to),
+        _ => None,
     }
 }
 

@@ -1,106 +1,65 @@
 //! Answers a script's questions about the past, such as "S1 sent heartbeat to S2", from the [`EventTally`].
 //!
 //! The tally keeps one count for each kind of event and each pair of servers: the server `on` which the event happened,
-//! and its `peer`, such as a message's other end. A query resolves roles like "the leader" in the current world, and
-//! adds up the pairs that match. It only counts events since the start of an [`Epoch`], a numbered stretch of history.
+//! and its `peer`, such as a message's other end. A query adds up the pairs that its caller selects. It only counts
+//! events since the start of an [`Epoch`], a numbered stretch of history.
 //!
 //! Queries report their cost with `add_work`, so that an expensive script can be stopped.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use raft_core::session::ClientId;
-use raft_core::{Index, NodeId, Term};
+use raft_core::{Index, Term};
 
-use super::{CountKey, Epoch, EventServers, EventTally};
+use super::{Count, CountKey, Epoch, EventServers, EventTally};
 use crate::condition::{ClientState, EventFilter};
-use crate::message_filter::{MessageFate, MessageFilter};
-use crate::server_selector::ServerSelector;
 use raft_sim::{Server, World};
 
-impl EventTally {
-    /// How many matching events there have been on a server since the start of an epoch.
-    pub(crate) fn event_count(&self, filter: &EventFilter, id: NodeId, since: Epoch, world: &World) -> usize {
-        self.event_count_with_peer(filter, id, None, since, world)
-    }
+/// The events of one kind since the start of an epoch, on all servers.
+#[derive(Clone, Copy)]
+pub(crate) struct Events<'a> {
+    tally: &'a EventTally,
+    counts: Option<&'a HashMap<EventServers, Count>>,
+    since: Epoch,
+}
 
-    /// Like [`EventTally::event_count`], but only counts the events that involve `only_peer`, if it is given.
-    pub(crate) fn event_count_with_peer(
-        &self,
-        filter: &EventFilter,
-        id: NodeId,
-        only_peer: Option<NodeId>,
-        since: Epoch,
-        world: &World,
-    ) -> usize {
-        match filter {
-            EventFilter::Event(event, peers) => {
-                let key = CountKey::Server(event.clone());
-                self.sum_counts(&key, since, |servers| {
-                    servers.match_pair(id, only_peer) && selects(peers.as_ref(), servers.peer, world)
-                })
+impl Events<'_> {
+    /// Adds up the events of the selected pairs of servers, and reports one unit of work for each pair.
+    pub(crate) fn count(self, is_selected: impl Fn(EventServers) -> bool) -> usize {
+        let mut total = 0;
+        for (servers, count) in self.counts.into_iter().flatten() {
+            if is_selected(*servers) {
+                self.tally.add_work(1);
+                total += count.since(self.since);
             }
-            EventFilter::Message(fate, filter) => self.message_count(*fate, filter, id, only_peer, since, world),
+        }
+        usize::try_from(total).unwrap_or(usize::MAX)
+    }
+}
+
+impl EventTally {
+    /// The events of a filter's kind, whichever servers the filter names.
+    pub(crate) fn server_events(&self, filter: &EventFilter, since: Epoch) -> Events<'_> {
+        let counts = match filter {
+            EventFilter::Event(event, _) => self.counts.get(&CountKey::Server(event.clone())),
+            EventFilter::Message(fate, filter) => self.messages_of(*fate, filter).map(|watched| &watched.counts),
+        };
+        Events {
+            tally: self,
+            counts,
+            since,
         }
     }
 
-    /// How many matching messages the server `id` has sent, received or missed, depending on `fate`.
-    fn message_count(
-        &self,
-        fate: MessageFate,
-        filter: &MessageFilter,
-        id: NodeId,
-        only_peer: Option<NodeId>,
-        since: Epoch,
-        world: &World,
-    ) -> usize {
-        let filter_for_server = match fate {
-            MessageFate::Sent => filter.clone().sent_by(ServerSelector::Server(id)),
-            MessageFate::Received | MessageFate::Missed => filter.clone().received_by(ServerSelector::Server(id)),
-        };
-        let Some(watched) = self.messages_of(fate, filter) else {
-            return 0;
-        };
-        // The messages in one count all have the same sender and receiver, so it is enough to test the first.
-        let matching = watched.counts.iter().filter(|(servers, messages)| {
-            servers.match_pair(id, only_peer) && filter_for_server.matches(&messages.first, world)
-        });
-        self.sum(matching.map(|(_, messages)| messages.count.since(since)))
-    }
-
-    /// How many matching events there have been at a client since the start of an epoch.
-    pub(crate) fn client_event_count(
-        &self,
-        client: ClientId,
-        state: &ClientState,
-        since: Epoch,
-        world: &World,
-    ) -> usize {
-        // A state that is not an event, such as "waits", has no count.
-        let Some(key) = CountKey::of_client(client, state) else {
-            return 0;
-        };
-        self.sum_counts(&key, since, |servers| match state {
-            // Only a refusal involves servers: the one that refused, and the leader that it named.
-            ClientState::TurnedAway { by, to } => {
-                selects(by.as_ref(), servers.on, world) && selects(to.as_ref(), servers.peer, world)
-            }
-            _ => true,
-        })
-    }
-
-    /// Adds up one kind of event over the pairs of servers that `is_selected` accepts.
-    fn sum_counts(&self, key: &CountKey, since: Epoch, is_selected: impl Fn(EventServers) -> bool) -> usize {
-        let Some(counts) = self.counts.get(key) else {
-            return 0;
-        };
-        let matching = counts.iter().filter(|(servers, _)| is_selected(**servers));
-        self.sum(matching.map(|(_, count)| count.since(since)))
-    }
-
-    /// Adds up counts and reports one unit of work for each.
-    fn sum(&self, counts: impl Iterator<Item = u64>) -> usize {
-        let total: u64 = counts.inspect(|_| self.add_work(1)).sum();
-        usize::try_from(total).unwrap_or(usize::MAX)
+    /// The events at a client. A state that is not an event, such as "waits", has none.
+    pub(crate) fn client_events(&self, client: ClientId, state: &ClientState, since: Epoch) -> Events<'_> {
+        let counts = CountKey::of_client(client, state).and_then(|key| self.counts.get(&key));
+        Events {
+            tally: self,
+            counts,
+            since,
+        }
     }
 
     /// Where any server has logged this write, starting with the highest index.
@@ -148,9 +107,4 @@ impl EventTally {
         *last_equal = one.last_index();
         true
     }
-}
-
-/// Whether `who` selects this server. An absent selector matches everything.
-fn selects(who: Option<&ServerSelector>, id: Option<NodeId>, world: &World) -> bool {
-    who.is_none_or(|who| id.is_some_and(|id| who.ids(world).contains(&id)))
 }

@@ -1,0 +1,221 @@
+//! Evaluates conditions about past events, and decides which servers a role in them refers to.
+//!
+//! A role has two *readings*. In "the leader crashed", it is the server that led at the time. In "the leader became a
+//! candidate", it is the server that leads now. The first reading applies to an event that ends the role, and to
+//! "a candidate" once there is none. The second applies to everything else.
+//!
+//! If that reading finds no event but the other one does, the author could mean either, so the result is unknown.
+
+use raft_core::NodeId;
+use raft_sim::{ClientId, World};
+
+use super::{Context, Polarity};
+use crate::condition::{ClientState, EventFilter, ServerEvent};
+use crate::server_selector::{ServerSelector, Status};
+use crate::tally::{Events, Participant, PastRole};
+use crate::times::Times;
+use crate::truth::{Truth, Unknown};
+
+impl EventFilter {
+    pub(super) fn has_happened(
+        &self,
+        who: &ServerSelector,
+        times: Times,
+        polarity: Polarity,
+        context: Context<'_>,
+    ) -> Truth {
+        let Context { world, tally, since } = context;
+        let events = tally.server_events(self, since);
+        let subject = Readings::of_subject(who, self, world);
+        let peers = Readings::of(self.peers(), world);
+        check_readings(events, &subject, &peers)?;
+
+        let is_past = !matches!(subject.chosen, Reading::Servers(_));
+        if !is_past && who.role() == Some(Role::Down) && who.ids(world).is_empty() {
+            return Err(Unknown::UnclearRole);
+        }
+        let who = if is_past { &ServerSelector::Anybody } else { who };
+        let fits = |on: Option<NodeId>, peer: Option<NodeId>| {
+            Ok(times.fit(events.count(|event| {
+                is_server(event.on, on)
+                    && is_server(event.peer, peer)
+                    && subject.chosen.includes(event.on)
+                    && peers.chosen.includes(event.peer)
+            })))
+        };
+        match self.peers() {
+            // In "got a vote from everybody", the event must involve each server of the group.
+            Some(group) if polarity.checks_each(group) => who.holds_for(world, |on| {
+                group.holds_for_peers(on, world, |peer| fits(Some(on), Some(peer)))
+            }),
+            // "somebody crashed twice" adds up the events of all servers.
+            _ if *who == ServerSelector::Anybody => fits(None, None),
+            peers => who.holds_toward(peers, world, |on| fits(Some(on), None)),
+        }
+    }
+
+    pub(crate) fn count_on(&self, id: NodeId, context: Context<'_>) -> usize {
+        let peers = Readings::of(self.peers(), context.world);
+        let events = context.tally.server_events(self, context.since);
+        events.count(|event| is_server(event.on, Some(id)) && peers.chosen.includes(event.peer))
+    }
+}
+
+impl ClientState {
+    pub(super) fn has_happened(
+        &self,
+        client: ClientId,
+        times: Times,
+        polarity: Polarity,
+        context: Context<'_>,
+    ) -> Truth {
+        let Context { world, tally, since } = context;
+        let events = tally.client_events(client, self, since);
+        // Only a refusal involves servers: the one that refused, and the leader that it named.
+        let ClientState::TurnedAway { by, to } = self else {
+            return Ok(times.fit(events.count(|_| true)));
+        };
+        check_readings(
+            events,
+            &Readings::of(by.as_ref(), world),
+            &Readings::of(to.as_ref(), world),
+        )?;
+        polarity.involves(by.as_ref(), world, |by| {
+            polarity.involves(to.as_ref(), world, |to| {
+                let [by, to] = [by, to].map(|who| Readings::of(who, world).chosen);
+                Ok(times.fit(events.count(|event| by.includes(event.on) && to.includes(event.peer))))
+            })
+        })
+    }
+}
+
+/// Fails if there are events only under a reading that was not chosen.
+fn check_readings(events: Events<'_>, on: &Readings, peer: &Readings) -> Result<(), Unknown> {
+    let is_unclear = (on.other.is_some() || peer.other.is_some())
+        && events.count(|event| on.chosen.includes(event.on) && peer.chosen.includes(event.peer)) == 0
+        && events.count(|event| on.may_include(event.on) && peer.may_include(event.peer)) > 0;
+    if is_unclear { Err(Unknown::UnclearRole) } else { Ok(()) }
+}
+
+/// Whether the participant is the wanted server, if one is wanted.
+fn is_server(participant: Option<Participant>, wanted: Option<NodeId>) -> bool {
+    wanted.is_none() || wanted == participant.map(|server| server.id)
+}
+
+/// What one side of an event can refer to.
+struct Readings {
+    chosen: Reading,
+    /// `None` unless the script names a role.
+    other: Option<Reading>,
+}
+
+enum Reading {
+    /// Any server, or none.
+    Unrestricted,
+    Servers(Vec<NodeId>),
+    /// Any server that had the role when the event happened.
+    AtTheTime(Role),
+    /// A server that was a follower at the time, and is not among these current followers.
+    FormerFollower(Vec<NodeId>),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Up(PastRole),
+    Down,
+}
+
+impl Readings {
+    fn of(who: Option<&ServerSelector>, world: &World) -> Readings {
+        let Some(who) = who else {
+            return Readings {
+                chosen: Reading::Unrestricted,
+                other: None,
+            };
+        };
+        let current = who.ids(world);
+        if *who == ServerSelector::Candidate && current.is_empty() {
+            return Readings {
+                chosen: Reading::AtTheTime(Role::Up(PastRole::Candidate)),
+                other: None,
+            };
+        }
+        Readings {
+            chosen: Reading::Servers(current),
+            other: who.role().map(Reading::AtTheTime),
+        }
+    }
+
+    fn of_subject(who: &ServerSelector, filter: &EventFilter, world: &World) -> Readings {
+        // Nothing says at which time "every follower" or "the leaders" would have to be looked up.
+        let means_all = matches!(who, ServerSelector::Followers | ServerSelector::AllWith(_));
+        if !means_all && let Some(chosen) = who.role().and_then(|role| role.reading_if_ended_by(filter)) {
+            return Readings {
+                chosen,
+                other: Some(Reading::Servers(who.ids(world))),
+            };
+        }
+        let mut readings = Readings::of(Some(who), world);
+        if *who == ServerSelector::Follower {
+            // The subject "a follower" is the first follower, as in an instruction, so the others raise no doubt.
+            readings.other = Some(Reading::FormerFollower(ServerSelector::Followers.ids(world)));
+        }
+        readings
+    }
+
+    fn may_include(&self, participant: Option<Participant>) -> bool {
+        self.chosen.includes(participant) || self.other.as_ref().is_some_and(|other| other.includes(participant))
+    }
+}
+
+impl Reading {
+    fn includes(&self, participant: Option<Participant>) -> bool {
+        match (self, participant) {
+            (Reading::Unrestricted, _) => true,
+            (_, None) => false,
+            (Reading::Servers(ids), Some(server)) => ids.contains(&server.id),
+            (Reading::AtTheTime(Role::Up(role)), Some(server)) => server.role == *role,
+            (Reading::AtTheTime(Role::Down), Some(server)) => server.is_down,
+            (Reading::FormerFollower(current), Some(server)) => {
+                server.role == PastRole::Follower && !current.contains(&server.id)
+            }
+        }
+    }
+}
+
+impl Role {
+    /// The reading for an event that ends this role, or is part of ending it.
+    fn reading_if_ended_by(self, filter: &EventFilter) -> Option<Reading> {
+        use PastRole::{Candidate, Follower, Leader};
+        use ServerEvent as Event;
+        let EventFilter::Event(event, _) = filter else {
+            return None;
+        };
+        match (self, event) {
+            // Every campaign begins with a follower, even if the server has another role by the time of these events.
+            (Role::Up(Follower), Event::BecameCandidate | Event::Elected(_)) => Some(Reading::Unrestricted),
+            (_, Event::Restarted)
+            | (Role::Up(_), Event::Crashed | Event::WriteFailed)
+            | (Role::Up(Candidate), Event::Elected(_) | Event::Conceded | Event::MetHigherTerm)
+            | (
+                Role::Up(Leader),
+                Event::LostQuorum | Event::SteppedDown | Event::BeganTransfer | Event::MetHigherTerm,
+            ) => Some(Reading::AtTheTime(self)),
+            _ => None,
+        }
+    }
+}
+
+impl ServerSelector {
+    fn role(&self) -> Option<Role> {
+        Some(match self {
+            Self::Follower | Self::Followers => Role::Up(PastRole::Follower),
+            Self::Candidate | Self::AllWith(Status::Candidate) | Self::AnyWith(Status::Candidate) => {
+                Role::Up(PastRole::Candidate)
+            }
+            Self::Leader | Self::AllWith(Status::Leader) | Self::AnyWith(Status::Leader) => Role::Up(PastRole::Leader),
+            Self::Crashed | Self::AllWith(Status::Crashed) | Self::AnyWith(Status::Crashed) => Role::Down,
+            _ => return None,
+        })
+    }
+}
