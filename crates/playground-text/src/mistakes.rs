@@ -43,6 +43,8 @@ crate::texts! {
     indented = "this line is indented, so it belongs to the line above", "这一行有缩进，会被当作上一行的延续";
     one_at_a_time = "this instruction takes one server", "这条指令只能指定一个节点";
     never_of_state = "\"never\" only works with past events", "“never”只能用于已发生的事件";
+    past_state = "a state can only be checked in the present, as in \"S3 does not follow S1\"; for the past, name an event, as in \"S3 never got entries from S1\"",
+        "状态只能按当前时刻判断，如“S3 does not follow S1”；要检查过去，请改用事件，如“S3 never got entries from S1”";
     negated_group = "a negation after a group of servers is ambiguous", "否定词跟在一组节点后面会有歧义";
     same_for_all = "this setting applies to all servers", "这项设置对所有节点都相同";
     no_heartbeat_timeout = "the standard election has no heartbeat timeout", "标准选举没有心跳超时";

@@ -331,3 +331,18 @@ fn a_deadline_for_something_not_to_happen_gets_a_warning() {
         assert!(warning.contains(&format!("+2 s: expect {condition}")), "{warning}");
     }
 }
+
+#[test]
+fn a_state_in_the_past_tense_is_not_read_as_the_present() {
+    let after_transfer = |condition| format!("then: transfer leadership to S3\n+300 ms: expect {condition}");
+    assert_all_pass(&[&after_transfer(
+        "S1 did lead and S1 didn't lead term 2 and S2 did not become leader",
+    )]);
+    assert_all_reported(&[
+        (&after_transfer("S1 did not lead"), "not true"),
+        (&after_transfer("S1 has not become the leader"), "not true"),
+        (&after_transfer("S2 didn't follow S1"), "in the present"),
+        (&after_transfer("S2 did not have x=1"), "in the present"),
+        (&after_transfer("c1 did not wait"), "in the present"),
+    ]);
+}

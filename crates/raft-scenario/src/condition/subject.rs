@@ -10,7 +10,7 @@ use raft_sim::{ClientId, Config};
 
 use super::cluster::parse_in_flight;
 use super::negation::Negation;
-use super::{ClientState, Condition, EventFilter, Membership, ServerState};
+use super::{ClientState, Condition, EventFilter, Membership, ServerEvent, ServerState};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::message_filter::Endpoint;
@@ -96,8 +96,12 @@ impl Condition {
             *line = ahead;
             (ClientState::ToldAnyValue(None), Some(Times::Exactly(0)))
         } else {
+            let start = *line;
             let state = parse_in_any_tense(line, ClientState::parse)?;
             let times = match state {
+                ClientState::Waits | ClientState::Believes(_) if start.quiet_copy().accept("did") => {
+                    return Err(start.error(ParseErrorKind::Invalid(mistakes::past_state())));
+                }
                 // These are states. Only an event can be followed by a count like "twice".
                 ClientState::Waits | ClientState::Believes(_) => None,
                 _ => Times::parse(line, count_is_minimum)?,
@@ -137,7 +141,10 @@ impl Condition {
         }
         let negation = parse_server_negation(line);
         let count_is_minimum = is_count_a_minimum(is_awaited, negation);
-        let condition_for = parse_in_any_tense(line, |line| parse_positive_predicate(line, count_is_minimum))?;
+        let condition_for = match parse_past_state(line, is_awaited)? {
+            Some(predicate) => predicate,
+            None => parse_in_any_tense(line, |line| parse_positive_predicate(line, count_is_minimum))?,
+        };
 
         let mut alternatives = Vec::new();
         for who in subjects {
@@ -204,14 +211,42 @@ fn parse_positive_predicate(line: &mut Line<'_>, count_is_minimum: bool) -> Resu
         }
     } else {
         let state = ServerState::parse(line)?;
-        Box::new(move |who| match (who, &state) {
-            // "zone east leads" means that one of its servers does, not all of them.
-            (ServerSelector::Zone(name), ServerState::Leads(_)) => {
-                Condition::Server(ServerSelector::AnyInZone(name), state.clone())
-            }
-            (who, _) => Condition::Server(who, state.clone()),
+        Box::new(move |who| match state {
+            ServerState::Leads(_) => Condition::Server(any_in_zone(who), state.clone()),
+            _ => Condition::Server(who, state.clone()),
         })
     })
+}
+
+/// Parses a state in the past tense, if one follows. Earlier states are not recorded, so this is an error, except that
+/// "did lead" and "has become the leader" mean "was elected".
+fn parse_past_state(line: &mut Line<'_>, is_awaited: bool) -> Result<Option<Predicate>, ParseError> {
+    // A step that waits until a server "has become the leader" waits for the state.
+    let is_perfect = !is_awaited && line.quiet_copy().accept("has become");
+    if !is_perfect && !line.quiet_copy().accept("did") {
+        return Ok(None);
+    }
+    let mut ahead = *line;
+    ahead.accept_synonyms(&["did", "has"]);
+    // Only a state that the grammar words in the present matches here. "did commit 2" is left to "committed 2".
+    let term = match ahead.quiet_copy().optional(ServerState::parse) {
+        Some(ServerState::Leads(term)) => term,
+        Some(_) => return Err(line.error(ParseErrorKind::Invalid(mistakes::past_state()))),
+        None => return Ok(None),
+    };
+    ServerState::parse(&mut ahead)?;
+    *line = ahead;
+    Ok(Some(Box::new(move |who| {
+        Condition::Happened(any_in_zone(who), EventFilter::Event(ServerEvent::Elected(term), None))
+    })))
+}
+
+/// "zone east leads" means that one of its servers does, not all of them.
+fn any_in_zone(who: ServerSelector) -> ServerSelector {
+    match who {
+        ServerSelector::Zone(name) => ServerSelector::AnyInZone(name),
+        who => who,
+    }
 }
 
 /// Runs `parse` and, if it fails, retries with the verb in any tense, so that "has crashed" matches "crashed".
