@@ -25,8 +25,16 @@ crate::texts! {
     cannot_set(why: Text, script: &str) = "this cannot be set because {why}: {script}", "{why}，所以无法执行“{script}”";
     not_true(script: &str) = "this is not true: {script}", "“{script}”不成立";
     violated(property: &str) = "{property} was violated", "违反了“{property}”";
-    not_elected(server) = "{server:name} was not elected; it must be a voter with an up-to-date log",
-        "{server:name} 没有当选；它必须是投票成员，日志也要足够新";
+    learner_cannot_win(server) = "{server:name} cannot be elected, because it is not a voter", "{server:name} 不是投票成员，无法当选";
+    log_cannot_win(server) = "{server:name} cannot be elected, because too many voters have a more up-to-date log",
+        "{server:name} 的日志不够新，得不到过半选票，无法当选";
+    cannot_win_without(server, rule: &str) = "{server:name} cannot be elected while the rule \"{rule}\" is off",
+        "关闭规则“{rule}”后，{server:name} 无法当选";
+    voters_unreachable(server) = "{server:name} cannot be elected, because its links to the voters that it needs lose every message",
+        "{server:name} 与所需投票成员之间的链路丢包率为 100%，无法当选";
+    did_not_stay_leader(server) =
+        "{server:name} was elected but stepped down, because replies were late or lost; check the election timeout against the links and disks",
+        "{server:name} 当选后没能及时收到答复，又退位了；请对照链路和磁盘的设置检查选举超时";
     no_votes_in_time(server) =
         "{server:name} did not get enough votes in time; check the election timeout against the links and disks",
         "{server:name} 没能及时得到足够的选票；请对照链路和磁盘的设置检查选举超时";

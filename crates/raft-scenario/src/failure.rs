@@ -3,7 +3,7 @@
 use std::fmt;
 
 use playground_text::{Lang, Text, failures, hints, mistakes};
-use raft_core::{Index, Instant, NodeId, Refusal, SettingsError};
+use raft_core::{Index, Instant, NodeId, Refusal, Rule, SettingsError};
 
 use crate::allowed::Objection;
 use crate::invalid::describe_settings_error;
@@ -61,10 +61,8 @@ pub enum FailureKind {
     False,
     /// An expectation is neither true nor false, or a step timed out on such a condition.
     CannotTell(Unknown),
-    /// The server that `leader:` names is not a voter, or its log is behind.
-    NotElected(NodeId),
-    /// The server that `leader:` names could have won, but its votes were late or lost.
-    NoVotesInTime(NodeId),
+    /// The server that `leader:` names does not lead.
+    NotElected(NodeId, Defeat),
     /// A request was skipped because it promotes, demotes or replaces a server that is not a member.
     NotAMember(NodeId),
     /// A single instruction was skipped because it names a zone that the cluster has not planned for its server.
@@ -85,6 +83,21 @@ pub enum FailureKind {
     OtherMoves(u64),
     /// The goals of a puzzle are met without any move.
     SolvesItself,
+}
+
+/// Why the server that `leader:` names does not lead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Defeat {
+    NotAVoter,
+    LogBehind,
+    /// It could win if this rule were on.
+    RuleOff(Rule),
+    /// The links to the voters that it needs lose every message.
+    Unreachable,
+    /// It could have won, but its votes were late or lost.
+    NoVotesInTime,
+    /// It won, but did not stay the leader.
+    SteppedDown,
 }
 
 impl Failure {
@@ -128,8 +141,7 @@ impl Failure {
             FailureKind::Settings(error) => failures::cannot_set(describe_settings_error(*error), line_text),
             FailureKind::False => failures::not_true(line_text),
             FailureKind::CannotTell(why) => failures::cannot_tell(why.text(), line_text),
-            FailureKind::NotElected(id) => failures::not_elected(id.0),
-            FailureKind::NoVotesInTime(id) => failures::no_votes_in_time(id.0),
+            FailureKind::NotElected(id, why) => describe_defeat(*id, *why),
             FailureKind::NotAMember(id) => failures::not_a_member(id.0, line_text),
             FailureKind::OtherZone => failures::other_zone(line_text),
             FailureKind::OneSided => mistakes::with_hint(failures::one_sided(line_text), hints::name_other_side()),
@@ -151,6 +163,17 @@ impl Failure {
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.describe().text(Lang::En))
+    }
+}
+
+fn describe_defeat(NodeId(server): NodeId, why: Defeat) -> Text {
+    match why {
+        Defeat::NotAVoter => failures::learner_cannot_win(server),
+        Defeat::LogBehind => failures::log_cannot_win(server),
+        Defeat::RuleOff(rule) => failures::cannot_win_without(server, rule.id()),
+        Defeat::Unreachable => failures::voters_unreachable(server),
+        Defeat::NoVotesInTime => failures::no_votes_in_time(server),
+        Defeat::SteppedDown => failures::did_not_stay_leader(server),
     }
 }
 

@@ -145,7 +145,7 @@ pub use condition::{
     Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, ServerEvent, ServerState,
 };
 pub use error::{NameKind, ParseError, ParseErrorKind};
-pub use failure::{Failure, FailureKind};
+pub use failure::{Defeat, Failure, FailureKind};
 pub use file::{DecodedFile, Decoder, decode};
 pub use homework::without_solution;
 pub use instruction::{

@@ -2,17 +2,21 @@
 //!
 //! This election is called the *opening*. It consists of ordinary steps at the start of the script, which time out the
 //! chosen server and wait until it leads. Meanwhile, the other servers (its *rivals*) have manual timeouts, so that
-//! they cannot start an election of their own.
+//! they cannot start an election of their own. If those steps do not produce a lasting leader, `play/opening.rs` adds
+//! more.
 
-use raft_core::{Instant, NodeId, Term};
-use raft_sim::{Config, ManualTimeout, World};
+use raft_core::{Instant, NodeId, Rule, Rules, Term};
+use raft_sim::{Config, ManualTimeout, Property, World};
 
-use crate::failure::FailureKind;
+use crate::failure::Defeat;
 use crate::line::TIME_US_MAX;
 use crate::server_selector::current_configuration;
 use crate::{
     Condition, Instruction, LinkChange, ScriptAction, ScriptStep, ServerAction, ServerSelector, ServerState, When,
 };
+
+/// How long each of the opening's steps waits: enough for the slowest zones, whatever the script's patience is.
+pub(crate) const WAIT_US_MAX: u64 = 20_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Opening {
@@ -25,30 +29,33 @@ pub(crate) struct Opening {
 impl Opening {
     /// The election's steps. `initial_actions` are the header's settings for single servers and links.
     pub(crate) fn steps(&self, config: &Config, initial_actions: &[(usize, String, ScriptAction)]) -> Vec<ScriptStep> {
-        /// Enough for the slowest zones, whatever the script's patience is.
-        const WAIT_US_MAX: u64 = 20_000_000;
-        let leader = ServerSelector::Server(self.leader);
-        let step = |when, actions| ScriptStep {
+        let mut steps = vec![self.campaign(When::At(Instant(0)))];
+        if let Some(term) = self.term_to_catch_up_with(config) {
+            let states = [ServerState::InTerm(term), ServerState::Leads(None)];
+            let groups = states.map(|state| vec![Condition::Server(ServerSelector::Server(self.leader), state)]);
+            steps.push(self.campaign(When::Until(vec![Condition::Either(groups.into())])));
+        }
+        steps.push(self.wait(When::Until(self.end_conditions(config, initial_actions))));
+        steps
+    }
+
+    /// A step that times out the chosen server.
+    pub(crate) fn campaign(&self, when: When) -> ScriptStep {
+        let time_out = Instruction::To(ServerAction::TimeOut, ServerSelector::Server(self.leader));
+        ScriptStep {
+            actions: vec![(self.line, self.text.clone(), ScriptAction::Do(time_out))],
+            ..self.wait(when)
+        }
+    }
+
+    pub(crate) fn wait(&self, when: When) -> ScriptStep {
+        ScriptStep {
             line: self.line,
             text: self.text.clone(),
             when,
             wait_us_max: Some(WAIT_US_MAX),
-            actions,
-        };
-        let time_out = ScriptAction::Do(Instruction::To(ServerAction::TimeOut, leader.clone()));
-        let campaign = |when| step(when, vec![(self.line, self.text.clone(), time_out.clone())]);
-
-        let mut steps = vec![campaign(When::At(Instant(0)))];
-        if let Some(term) = self.term_to_catch_up_with(config) {
-            let states = [ServerState::InTerm(term), ServerState::Leads(None)];
-            let groups = states.map(|state| vec![Condition::Server(leader.clone(), state)]);
-            steps.push(campaign(When::Until(vec![Condition::Either(groups.into())])));
+            actions: Vec::new(),
         }
-        steps.push(step(
-            When::Until(self.end_conditions(config, initial_actions)),
-            Vec::new(),
-        ));
-        steps
     }
 
     /// The opening normally ends when all followers have caught up. It ends as soon as the server leads if a workload
@@ -82,23 +89,43 @@ impl Opening {
         (is_manual && own < highest).then_some(highest)
     }
 
-    /// Why the election has failed.
-    pub(crate) fn failure(&self, world: &World) -> FailureKind {
+    /// Why the server does not lead.
+    pub(crate) fn defeat(&self, world: &World) -> Defeat {
         let members = current_configuration(world);
-        let log_end = |id| {
-            let log = world.server(id)?.log();
-            Some((log.term_at(log.last_index()), log.last_index()))
-        };
-        // A voter only supports a candidate whose log is at least as up to date: by last term, then by last index.
-        let supporters = members
-            .voters()
-            .iter()
-            .filter(|&&id| log_end(id) <= log_end(self.leader));
-        if members.is_voter(self.leader) && supporters.count() >= members.majority() {
-            FailureKind::NoVotesInTime(self.leader)
+        let rules = world.rules();
+        let would_vote = |id, rules| members.is_voter(id) && self.has_support_of(id, rules, world);
+        let can_win = |rules| members.is_quorum(rules, |id| would_vote(id, rules));
+        let delivers = |from, to| from == to || world.network().link(from, to).loss_ppm < Config::PPM_MAX;
+        let can_vote = |id| would_vote(id, rules) && delivers(self.leader, id) && delivers(id, self.leader);
+        let elected = world
+            .properties()
+            .and_then(|properties| properties.seen(Property::LeaderElected));
+
+        if !members.is_voter(self.leader) {
+            Defeat::NotAVoter
+        } else if !can_win(rules) {
+            let needed = Rule::ALL.iter().find(|&&rule| can_win(rules.with(rule)));
+            needed.map_or(Defeat::LogBehind, |&rule| Defeat::RuleOff(rule))
+        } else if !members.is_quorum(rules, can_vote) {
+            Defeat::Unreachable
+        } else if elected.is_some() {
+            Defeat::SteppedDown
         } else {
-            FailureKind::NotElected(self.leader)
+            Defeat::NoVotesInTime
         }
+    }
+
+    /// Whether the server's log is up to date enough for a voter under these rules (§5.4.1).
+    fn has_support_of(&self, voter: NodeId, rules: Rules, world: &World) -> bool {
+        let log_end = |id| {
+            let last = world.server(id)?.log().last_position();
+            Some((rules.has(Rule::CompareTermFirst).then_some(last.term), last.index))
+        };
+        let order = log_end(self.leader).cmp(&log_end(voter));
+        voter == self.leader
+            || !rules.has(Rule::LogUpToDate)
+            || order.is_gt()
+            || (order.is_eq() && rules.has(Rule::EqualLogsMayWin))
     }
 
     /// The manual timeouts during the election: the author's, and the rivals'.

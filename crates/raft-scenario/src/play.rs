@@ -14,6 +14,7 @@
 mod captions;
 mod cluster;
 mod messages;
+mod opening;
 mod runner;
 mod waiting;
 
@@ -223,7 +224,9 @@ impl Playing {
         }
 
         let wait = self.wait.take().expect("the step waited");
-        runner.end_wait(wait, step);
+        for added in runner.end_wait(wait, step).into_iter().rev() {
+            self.script.push_front(added);
+        }
         self.lines.push((step.line, runner.world.moment()));
         self.phase = StepPhase::Acting { next_action: 0 };
     }

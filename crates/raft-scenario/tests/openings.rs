@@ -1,7 +1,8 @@
 //! How a scenario sets up its cluster: `leader:`, manual timeouts, the zones of servers that are added later
 //! (*newcomers*), and notes on servers that do not exist yet (*empty seats*).
 
-use raft_scenario::{FailureKind, Play, Scenario, script_of};
+use raft_core::{Random, Rule};
+use raft_scenario::{Defeat, FailureKind, Play, Scenario, script_of};
 use raft_sim::{Code, NodeId, Timeline};
 
 fn parse_script(script: &str) -> Scenario {
@@ -65,6 +66,60 @@ fn the_given_leader_is_really_elected() {
     }
 }
 
+/// A header takes one choice from each row. S2 can win with any of them.
+#[rustfmt::skip]
+const HEADER_CHOICES: &[&[&str]] = &[
+    &["servers: 3", "servers: 4", "servers: 5"],
+    &["", "timeouts: manual", "timeouts: manual", "timeouts of S2: manual"],
+    &[
+        "", "options: pre-vote", "options: check-quorum", "election: two-stage", "options of S2: pre-vote",
+        "options: check-quorum\nlease drift: 5%", "options: pre-vote, check-quorum\nlease drift: 5%",
+    ],
+    &["", "", "election timeout: 1 to 2 s", "election timeout: 20 to 30 s"],
+    &["", "latency: 1 to 30 ms", "latency S2 <-> S3: 40 ms", "disk: 20 ms", "duplication: 20%"],
+    &["", "log of S1, S2, S3: 1", "log of S2: 1 1\nlog of S1, S3: 1"],
+    &["", "term of S1: 2", "term of S1: 3\nvote of S1: S1", "term of S1: 9"],
+    &["", "term of S2: 2"],
+    &["", "term of S3: 3\nvote of S3: S3", "term of S3: 6"],
+];
+
+#[test]
+fn the_given_leader_wins_and_stays_with_random_headers() {
+    for seed in 0..400 {
+        let mut random = Random::new(seed);
+        let choose = |row: &&[&'static str]| row[random.between(0, row.len() as u64 - 1) as usize];
+        let header: Vec<&str> = HEADER_CHOICES.iter().map(choose).collect();
+        play_and_round_trip(&format!(
+            "{}\nseed: {seed}\nleader: S2\nat 0 ms: expect S2 leads\nat 1 s: expect S2 leads and everybody follows S2",
+            header.join("\n")
+        ));
+    }
+}
+
+#[test]
+fn a_higher_term_that_never_reaches_the_leader_does_not_delay_the_story() {
+    let play = play_and_round_trip("term of S3: 7\nloss S3 -> S1: 100%\nleader: S1\nthen: expect S1 leads term 1");
+    assert!(play.end.at.0 < 50_000, "{:?}", play.end);
+}
+
+#[test]
+fn a_leader_that_cannot_win_gets_the_real_reason() {
+    for (header, why) in [
+        ("zones: 2/1L", Defeat::NotAVoter),
+        ("log of S1, S2, S4: 1\ntimeouts: manual", Defeat::LogBehind),
+        ("without: equal-logs-may-win", Defeat::RuleOff(Rule::EqualLogsMayWin)),
+        ("loss: 100%", Defeat::Unreachable),
+        ("latency: 400 ms", Defeat::NoVotesInTime),
+        (
+            "latency: 400 ms\noptions: check-quorum\ntimeouts: manual",
+            Defeat::SteppedDown,
+        ),
+    ] {
+        let failures = failures(&format!("{header}\nleader: S3"));
+        assert_eq!(failures, [FailureKind::NotElected(NodeId(3), why)], "{header}");
+    }
+}
+
 #[test]
 fn times_count_from_the_election() {
     let given = play_and_round_trip("leader: S1\nat 30 ms: add learner S6");
@@ -78,7 +133,7 @@ fn given_logs_are_not_repaired_before_the_story() {
     play_and_round_trip(&format!("{logs}\nleader: S1\nthen: expect S1 leads and S3 has log 1"));
     assert_eq!(
         failures(&format!("{logs}\nleader: S3")),
-        [FailureKind::NotElected(NodeId(3))]
+        [FailureKind::NotElected(NodeId(3), Defeat::LogBehind)]
     );
 }
 

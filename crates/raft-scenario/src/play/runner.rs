@@ -13,13 +13,13 @@ use std::collections::BTreeMap;
 use playground_text::{Text, failures, hints, mistakes};
 use raft_core::{Instant, NodeId};
 
+use super::opening::RunningOpening;
 use crate::caption::{Lifeline, Stop};
 use crate::condition::Condition;
 use crate::ending::Endings;
 use crate::evaluate::Context;
 use crate::failure::{Failure, FailureKind};
 use crate::limits::{FAILURES_MAX, Limits};
-use crate::opening::Opening;
 use crate::refusal::expected_refusers;
 use crate::server_selector::ServerSelector;
 use crate::situation::{describe_servers, describe_situation};
@@ -76,7 +76,7 @@ impl FutureServer {
 #[derive(Debug)]
 pub(super) struct ScriptRunner {
     /// The election that `leader:` asks for, until it is over.
-    pub(super) opening: Option<Opening>,
+    pub(super) opening: Option<RunningOpening>,
     /// When the opening ended. The script's `at` times count from here.
     pub(super) story_start: Option<Instant>,
     /// The servers that have no zone but need one. Each causes one warning, when it joins the cluster.
@@ -126,7 +126,7 @@ impl ScriptRunner {
     /// Creates the scenario's cluster, before the script's first step.
     pub(super) fn new(scenario: &Scenario, keeps_events: bool) -> ScriptRunner {
         let mut runner = ScriptRunner {
-            opening: scenario.opening.clone(),
+            opening: scenario.opening.clone().map(RunningOpening::new),
             story_start: None,
             servers_without_zone: scenario.unplaced.clone(),
             named_server_count: scenario.presentation.names.given().len() as u64,
@@ -192,7 +192,7 @@ impl ScriptRunner {
     pub(super) fn end_opening(&mut self) {
         if let Some(opening) = self.opening.take() {
             self.story_start = Some(self.world.now());
-            self.set_manual_timeouts(opening.timeouts_after(&self.recording.config, &self.world));
+            self.set_manual_timeouts(opening.plan.timeouts_after(&self.recording.config, &self.world));
         }
     }
 

@@ -62,7 +62,7 @@ impl Wait {
 
 /// The state that is restored after a wait times out.
 #[derive(Debug)]
-struct Checkpoint {
+pub(super) struct Checkpoint {
     world: World,
     latest: LatestState,
     command_count: usize,
@@ -99,6 +99,9 @@ impl ScriptRunner {
         // Remember these servers, to warn about any that never join the cluster.
         for id in conditions.iter().flat_map(Condition::watched_servers) {
             self.watched_servers.entry(id).or_insert(step.line);
+        }
+        if self.opening.is_some() {
+            self.begin_opening_wait();
         }
         // What happened while the last `when` waited counts too, if it does not happen again.
         let was_met_earlier =
@@ -145,14 +148,20 @@ impl ScriptRunner {
         has_time
     }
 
-    /// Completes a wait once no more simulator steps are to run for it.
-    pub(super) fn end_wait(&mut self, wait: Wait, step: &ScriptStep) {
-        match (wait.condition, &step.when) {
-            (Some(condition_wait), When::Until(conditions)) => {
-                self.end_wait_for_conditions(condition_wait, step, conditions, wait.until);
-            }
-            _ => self.end_timed_wait(wait.until),
-        }
+    /// Completes a wait once no more simulator steps are to run for it. Returns any steps that the opening adds.
+    pub(super) fn end_wait(&mut self, wait: Wait, step: &ScriptStep) -> Vec<ScriptStep> {
+        let (Some(condition_wait), When::Until(conditions)) = (wait.condition, &step.when) else {
+            self.end_timed_wait(wait.until);
+            return Vec::new();
+        };
+        let added = if self.opening.is_some() {
+            self.end_opening_wait(step, conditions, condition_wait.epoch)
+        } else {
+            self.end_wait_for_conditions(condition_wait, step, conditions, wait.until);
+            Vec::new()
+        };
+        self.last_when_ended = self.tally.begin_epoch();
+        added
     }
 
     /// Moves the clock to the deadline, but stops short of a simulator step that is due and was not run.
@@ -174,12 +183,7 @@ impl ScriptRunner {
     ) {
         let WaitForCondition { epoch, checkpoint } = wait;
         self.missed_line = None;
-        // The opening succeeds once its server leads, even if a follower lags.
-        let has_opening_succeeded = self
-            .opening
-            .as_ref()
-            .is_some_and(|opening| self.world.leader() == Some(opening.leader));
-        if !self.holds(conditions, self.last_when_ended) && !has_opening_succeeded {
+        if !self.holds(conditions, self.last_when_ended) {
             if let Some(checkpoint) = checkpoint {
                 self.restore(*checkpoint, epoch);
             } else {
@@ -189,28 +193,22 @@ impl ScriptRunner {
         }
 
         self.last_when_began = epoch;
-        self.last_when_ended = self.tally.begin_epoch();
-        // The opening ends with a `when` that has no actions. At any other time, `end_opening` does nothing.
-        if step.actions.is_empty() {
-            self.end_opening();
-        }
     }
 
     /// Records why a `when` failed. Its conditions are evaluated over the whole history, to distinguish an event that
     /// came too early from one that never came.
     fn report_timeout(&mut self, step: &ScriptStep, conditions: &[Condition]) {
         let truth = Condition::truth_of_all(conditions, self.context(Epoch::FIRST));
-        let kind = match (&self.opening, truth) {
-            (Some(opening), _) => opening.failure(&self.world),
-            (None, Ok(true)) => FailureKind::TrueTooEarly,
-            (None, Ok(false) | Err(Unknown::NoLeader)) => FailureKind::TimedOut,
-            (None, Err(why)) => FailureKind::CannotTell(why),
+        let kind = match truth {
+            Ok(true) => FailureKind::TrueTooEarly,
+            Ok(false) | Err(Unknown::NoLeader) => FailureKind::TimedOut,
+            Err(why) => FailureKind::CannotTell(why),
         };
         self.fail(step.line, &step.text, kind, conditions);
         self.missed_line = Some(step.line);
     }
 
-    fn save_checkpoint(&self) -> Box<Checkpoint> {
+    pub(super) fn save_checkpoint(&self) -> Box<Checkpoint> {
         Box::new(Checkpoint {
             world: self.world.clone(),
             latest: self.tally.latest().clone(),
@@ -224,7 +222,7 @@ impl ScriptRunner {
     }
 
     /// Undoes everything since the start of an epoch.
-    fn restore(&mut self, checkpoint: Checkpoint, epoch: Epoch) {
+    pub(super) fn restore(&mut self, checkpoint: Checkpoint, epoch: Epoch) {
         self.tally.forget_since(epoch, checkpoint.latest);
         self.world = checkpoint.world;
         self.recording.commands.truncate(checkpoint.command_count);
