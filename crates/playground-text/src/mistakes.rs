@@ -70,6 +70,9 @@ crate::texts! {
     swallowed_action(action: &str) =
         "\"{action}\" would become part of the text; give it its own line, indented like the caption",
         "“{action}”会被当成文字的一部分；请把它单独写成一行，缩进与解说相同";
+    swallowed_label(label: &str) =
+        "\"{label}\" would become part of the previous label; separate labels with commas, and close every parenthesis and quotation",
+        "“{label}”会被当成前一个标签的一部分；标签之间请用逗号隔开，括号和引号要成对";
     note_needs_sequence = "only a sequence diagram can have this note; add \"show: sequence\", or write \"say: …\"",
         "只有时序图才能加这条注释；请加上“show: sequence”，或改用“say: …”";
     unknown_zone(name: &str) = "there is no zone \"{name}\"; declare it, as in \"zones: east: 2 + west: 1\"",

@@ -171,13 +171,20 @@ impl<'a> Line<'a> {
         &rest[..end]
     }
 
-    /// Reads everything up to a comment or the end of the line.
+    /// Reads everything up to a comment or the end of the line. A "#" in quotation marks does not begin a comment.
     pub(crate) fn rest_before_comment(&mut self) -> &'a str {
         let start = *self;
-        while !self.is_at_end()
-            && let Some(char) = self.rest().chars().next()
-        {
-            self.skip(char.len_utf8());
+        while !self.is_at_end() {
+            // The apostrophe in "Ann's" does not open a quotation.
+            let follows_word = self.source.ascii[..self.at].ends_with(char::is_alphanumeric);
+            let is_apostrophe = follows_word && self.rest().starts_with('\'');
+            if is_apostrophe
+                || self
+                    .optional(|line| line.word_of_any_length(grammar::value()))
+                    .is_none()
+            {
+                self.token();
+            }
         }
         self.written_since(&start)
     }

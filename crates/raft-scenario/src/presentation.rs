@@ -10,6 +10,7 @@
 //! A *heading* is the keyword before the colon. This crate interprets `names` and `image`, and passes the other values
 //! on to the page as text.
 
+mod labels;
 mod names;
 mod width;
 
@@ -102,6 +103,10 @@ impl Presentation {
             return Ok(false);
         };
         line.expect_colon(&start)?;
+        if heading == "labels" {
+            labels::check_separators(line.quiet_copy().rest_before_comment())
+                .map_err(|why| line.error(ParseErrorKind::Invalid(why)))?;
+        }
         let is_repeated = match heading {
             "image" => self.image.replace(ImageSetting::parse(line)?).is_some(),
             "names" => {

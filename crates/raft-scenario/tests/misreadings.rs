@@ -346,3 +346,24 @@ fn a_state_in_the_past_tense_is_not_read_as_the_present() {
         (&after_transfer("c1 did not wait"), "in the present"),
     ]);
 }
+
+#[test]
+fn a_quoted_comment_mark_is_text() {
+    for labels in [
+        r#"c2 = "shop #2", vote = yes"#,
+        "c2 = “http://shop”, vote = '#1'",
+        "c2 = Ann's shop",
+        "entries = Append(term={term}, entries=all); done",
+    ] {
+        let scenario = Scenario::parse(&format!("title: t\nlabels: {labels} # It's a comment.\nthen")).expect(labels);
+        let read = scenario.presentation.labels.unwrap().parse(|text| Ok(text.to_owned()));
+        assert_eq!(read.as_deref(), Ok(labels));
+    }
+}
+
+#[test]
+fn a_label_that_would_swallow_the_next_one_is_reported() {
+    for first in ["shop;", "商店、", "shop (old,", "\"shop,"] {
+        assert_all_reported(&[(&format!("labels: c2 = {first} vote = yes"), "previous label")]);
+    }
+}

@@ -14,7 +14,8 @@ const HEADING = /^([a-z -]+|目标)(?=[:：])|^(log|term|vote|zone|timeouts) of\
 export const STEP = /^(at|when|then|after|solution)\b|^\+/i;
 const KEYWORD = /^(expect|choice|goal|look at)\b/i;
 const SERVER_OR_CLIENT = /^[sc]\d+\b/i;
-const WORD = /^[\w-]+/;
+/** A word, or a quotation, in which "#" does not begin a comment. */
+const WORD = /^([\w-]+|["“][^"”]*["”])/;
 export const INDENT = "    ";
 
 /**
