@@ -7,12 +7,23 @@ use raft_playground::clip::{Clip, Film, Look};
 use raft_playground::session::Action;
 
 use super::{default_film, frames, session_after, with_example};
+use crate::controls::Controls;
 
 #[test]
 fn elections_that_nobody_can_win_still_make_a_short_clip() {
     let mut session = session_after([1, 2, 3].map(|server| (800, Action::Crash { server })));
-    let film = default_film(&mut Clip::of_session(&mut session, Lang::En));
+    let mut clip = Clip::of_session(&mut session, Lang::En);
+    let film = default_film(&mut clip);
+
+    // The clip shows a failed election and the next attempt, rather than ending at the crashes.
+    let lines: Vec<String> = captions(&mut clip, &film).into_iter().map(|(line, _)| line).collect();
+    for term in ["term 2", "term 3"] {
+        assert!(lines.iter().any(|line| line.contains(term)), "{lines:?}");
+    }
     assert!(film.delays_ms().sum::<u64>() <= 30_000);
+
+    session.seek_to_us(*clip.default_range().end());
+    assert_eq!(session.timeline().world().leader(), None);
 }
 
 #[test]
