@@ -52,7 +52,7 @@ for (const name of readdirSync(apps).filter(isChosen)) {
     const project = new Project(context, join(apps, name));
     if (HYDRATED.includes(name)) {
       project.write("public/learner.raft", script);
-      project.shell("npx --no raft-playground render public");
+      project.shell("npx --no-install raft-playground render public");
     }
     for (const variant of VARIANTS[name] ?? [[]]) {
       npm(project.folder, "run", "build", "--", ...variant);

@@ -58,7 +58,7 @@ if (isChosen("converters")) {
     const project = new Project(context);
     for (const [name, text] of Object.entries(SCRIPTS)) project.write(`${name}.raft`, text);
     project.write("index.html", "<!doctype html>");
-    project.shell("npx --no raft-playground render .");
+    project.shell("npx --no-install raft-playground render .");
     const page = await project.newPage({ colorScheme: "light" });
     await page.goto(await project.serve("."));
 

@@ -49,7 +49,7 @@ export const GENERATORS = [
     heading: "VitePress",
     page: "docs/guide/learner.md",
     settings: ["docs/.vitepress/config.mjs"],
-    build: "npx --no vitepress build docs",
+    build: "npx --no-install vitepress build docs",
     output: "docs/.vitepress/dist",
   },
   {
@@ -57,7 +57,7 @@ export const GENERATORS = [
     heading: "Docusaurus",
     page: "docs/guide/learner.md",
     settings: ["docusaurus.config.js"],
-    build: "npx --no docusaurus build",
+    build: "npx --no-install docusaurus build",
     output: "build",
   },
 ];

@@ -82,7 +82,7 @@ const RECIPES = {
   },
 
   "Serve the package folder": async ([meta], { open, project }) => {
-    project.shell("npx --no raft-playground copy raft && cp raft/raft-playground.js moved.js");
+    project.shell("npx --no-install raft-playground copy raft && cp raft/raft-playground.js moved.js");
     const page = await open(`${meta}<script type="module" src="moved.js"></script><raft-playground></raft-playground>`);
     await page.locator(".figure-row").waitFor();
     await page.goto(
@@ -106,7 +106,7 @@ if (isChosen("recipes")) {
   for (const [heading, run] of Object.entries(RECIPES)) {
     test(`the recipe works: ${heading}`, { timeout: 120_000 }, async (context) => {
       const project = new Project(context);
-      project.shell("npx --no raft-playground copy raft-playground");
+      project.shell("npx --no-install raft-playground copy raft-playground");
       const origin = await project.serve(".");
       const pages = [];
       const open = async (body, prepare) => {

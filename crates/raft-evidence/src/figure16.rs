@@ -1,6 +1,6 @@
 //! Figure 16 of the paper: how long a cluster has no leader after a crash, for six ranges of election timeouts.
 //!
-//! The simulation is compared with measurements of a real cluster (the curves of the dissertation, §9.3).
+//! The simulation is compared with measurements of a real cluster (the curves of the dissertation, §9.4).
 //! [`raft_experiments::downtime`] simulates one crash, `published` reads the published data, and `report` formats the
 //! comparison.
 //!

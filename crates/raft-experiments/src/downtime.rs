@@ -1,4 +1,4 @@
-//! How long a cluster is without a leader after a crash: the experiment in the paper's figure 16 (dissertation, §9.3).
+//! How long a cluster is without a leader after a crash: the experiment in the paper's figure 16 (dissertation, §9.4).
 //!
 //! A trial crashes a new cluster's leader and measures the time until all other servers follow a new one. Beforehand,
 //! `setup` brings the cluster into the paper's worst case.

@@ -221,6 +221,7 @@ pub(super) fn fields_line(content: &Content) -> Option<String> {
 }
 
 /// The name and value of each known field of a message. The names are from the Raft paper and are not translated.
+/// A reply's `matchIndex` is our addition: in the paper's figure 2, only the leader has that variable.
 fn field_values(content: &Content) -> Vec<(&'static str, String)> {
     use MessageKind as M;
     let number = |name, value: Option<u64>| value.map(|value| (name, value.to_string()));
