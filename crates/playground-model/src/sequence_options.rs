@@ -139,8 +139,9 @@ impl SequenceOptions {
 
     /// The author's label for a message, if any.
     ///
-    /// A refusal without its own label falls back to the label of the positive reply, provided that the arrow still
-    /// shows the outcome. So `vote = Reply({voteGranted})` also applies to denials, but `vote = "yes"` does not.
+    /// A specific label overrides `AppendEntries`, which covers both entries and heartbeats. A refusal without its own
+    /// label takes the positive reply's only if a field in it gives the outcome, because any other label may claim
+    /// success. So `vote = Reply({voteGranted})` also applies to denials, but `vote = VoteGranted` does not.
     pub fn message_label(&self, from: Actor, kind: MessageKind) -> Option<&str> {
         use MessageKind as M;
         let fallback = |word| self.label(word).filter(|label| shows_outcome(label));
@@ -151,8 +152,8 @@ impl SequenceOptions {
             M::PreVoteRequest => self.label("requestprevote"),
             M::PreVoteGranted => self.label("prevote"),
             M::PreVoteDenied => fallback("prevote"),
-            M::Entries(_) => self.label("appendentries").or(self.label("entries")),
-            M::Heartbeat => self.label("heartbeat"),
+            M::Entries(_) => self.label("entries").or(self.label("appendentries")),
+            M::Heartbeat => self.label("heartbeat").or(self.label("appendentries")),
             M::Accepted => self.label("acknowledgement"),
             M::Rejected => self.label("rejection").or(fallback("acknowledgement")),
             M::Snapshot => self.label("snapshot"),
@@ -191,9 +192,9 @@ pub fn is_exact(label: &str) -> bool {
     unquoted(label) != label || fields_in(label).next().is_some()
 }
 
-/// Whether an arrow with this label still shows if the reply is a success or a refusal.
+/// Whether a field in this label shows if the reply is a success or a refusal.
 fn shows_outcome(label: &str) -> bool {
-    !is_exact(label) || fields_in(label).any(|name| ["success", "voteGranted", "content"].contains(&name))
+    fields_in(label).any(|name| ["success", "voteGranted", "content"].contains(&name))
 }
 
 pub fn unquoted(label: &str) -> &str {

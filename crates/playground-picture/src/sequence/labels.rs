@@ -120,11 +120,9 @@ impl Subject<'_> {
         let commit = content
             .commit
             .filter(|&index| index > 0 && self.layers.has(Layer::Commits));
-        // A reply's detail is the reason for its refusal, if it has one, because that implies the outcome.
-        let reply_detail = |outcome: Text| match payload {
-            Some(reason) => Some(reason.clone()),
-            None if authors_name.is_some() => Some(outcome),
-            None => None,
+        let reply_detail = |outcome: Text| {
+            let outcome = authors_name.is_some().then_some(outcome);
+            outcome.into_iter().chain(payload.clone()).reduce(words::with_comma)
         };
 
         match content.kind {

@@ -51,6 +51,31 @@ fn a_label_in_quotes_is_exact_but_never_hides_a_refusal() {
 }
 
 #[test]
+fn a_refusal_says_that_it_refuses_under_any_label() {
+    for (labels, expected) in [
+        ("acknowledgement = Stored", "S4 to S1: rejected: no entry"),
+        ("acknowledgement = Reply({success})", "S4 to S1: Reply(false)"),
+        ("rejection = Reply", "S4 to S1: Reply: rejected, no entry"),
+    ] {
+        let rows = rows_of(&format!(
+            "labels: {labels}\n{ELECTED}then: add voter S4\n+100 ms: heal\n"
+        ));
+        assert_in_order(&rows, &[expected]);
+    }
+    let rows = rows_of("labels: vote = Yes\nlog of S2, S3: 1\nterm of S1: 1\nat 0 ms: time out S1\n+50 ms: heal\n");
+    assert_in_order(&rows, &["S2 to S1: vote denied"]);
+}
+
+#[test]
+fn a_specific_label_overrides_a_general_one() {
+    let steps = "then: write k=7 to S1\nwhen S3 applied k=7: say: Applied.\n";
+    let rows = rows_of(&format!(
+        "labels: entries = Data, AppendEntries = Sync\n{ELECTED}{steps}"
+    ));
+    assert_in_order(&rows, &["Data [k=7]", ": Sync"]);
+}
+
+#[test]
 fn a_failed_condition_is_no_success() {
     let rows = rows_of(&format!(
         "labels: answer = \"Success\"\n{ELECTED}then: write x=2 if x=1 by c1\n+100 ms: heal\n"
