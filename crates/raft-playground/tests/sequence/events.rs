@@ -202,3 +202,14 @@ fn the_image_has_the_whole_story_with_every_caption() {
         assert!(image.contains(words), "{words}");
     }
 }
+
+#[test]
+fn only_a_client_without_an_answer_times_out() {
+    let times_out = |fault: &str| {
+        let steps = format!("at 0 ms: {fault}; write k=7 to S2\n+600 ms: say: No leader.");
+        let rows = rows_of(&format!("timeouts: manual\nlayers: +states\n{steps}"));
+        rows.concat().contains("times out")
+    };
+    assert!(times_out("crash S2"));
+    assert!(!times_out("heal"));
+}

@@ -49,7 +49,12 @@ impl Listener {
             EventKind::Duplicated { message, of } if self.answers.iter().any(|answer| answer.id == of) => {
                 self.await_answer(world, message);
             }
-            EventKind::ClientTimedOut { client, .. } if self.recorder.is_story() && timeline.is_own(client) => {
+            // A client that was turned away has only paused before its next attempt.
+            EventKind::ClientTimedOut {
+                client,
+                turned_away_by: None,
+                ..
+            } if self.recorder.is_story() && timeline.is_own(client) => {
                 let badge = Badge::Routine(words::times_out(), Layers::TIMEOUTS);
                 self.recorder.change_client(client.0, badge);
             }
