@@ -5,9 +5,9 @@
 //! The diagram sorts its items by their [`Stamp`]s: first by the simulation's step, then by a serial number, `nth`.
 //! A note is not an event, so it gets a made-up stamp that sorts it into its place among the recorded items.
 
-use playground_model::Actor;
-use playground_model::sequence::{Badge, Change, Item, Sequence, Stamp};
+use playground_model::sequence::{Badge, Change, Fate, Item, Sequence, Stamp};
 use playground_model::sequence_options::Note;
+use playground_model::{Actor, prose};
 use playground_text::trace;
 
 use super::Subject;
@@ -30,7 +30,7 @@ pub(super) fn note_items(subject: &Subject) -> Vec<Item> {
             at: stamp(note, number, subject.sequence),
             actor: note.actor,
             standing: None,
-            badge: Some(badge(note)),
+            badge: Some(badge(note, subject)),
         }));
     }
     items
@@ -93,13 +93,13 @@ fn stamp(note: &Note, number: u64, sequence: &Sequence) -> Stamp {
 /// Finds the last step at the note's time, up to the note's own step, in which an item begins or a message ends.
 ///
 /// The note joins that step, so that a command that draws nothing, such as a delay, does not separate the note from the
-/// event before it.
+/// event before it. Nor does a loss at the moment of sending, which has no row of its own.
 fn last_drawn_step(note: &Note, sequence: &Sequence) -> Option<u64> {
     let starts = sequence.items.iter().map(Item::at);
-    let ends = sequence
-        .messages()
-        .filter_map(|message| message.end)
-        .map(|(at, _fate)| at);
+    let ends = sequence.messages().filter_map(|message| match message.end? {
+        (at, Fate::Lost) if at.us == message.sent.us => None,
+        (at, _) => Some(at),
+    });
     starts
         .chain(ends)
         .filter(|at| at.us == note.us && at.step <= note.step)
@@ -108,8 +108,8 @@ fn last_drawn_step(note: &Note, sequence: &Sequence) -> Option<u64> {
 }
 
 /// A note that begins with a condition in brackets, such as "[if S1 crashes] …", tells what would happen.
-fn badge(note: &Note) -> Badge {
-    let text = trace::name(&note.text);
+fn badge(note: &Note, subject: &Subject) -> Badge {
+    let text = trace::name(&prose::plain(&note.text, subject.locale.names));
     if note.text.starts_with(['[', '［', '【']) {
         Badge::Conditional(text)
     } else {

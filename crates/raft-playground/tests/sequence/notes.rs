@@ -85,3 +85,18 @@ fn a_routine_exchange_is_drawn_if_the_author_tells_it() {
     assert_in_order(&rows, &["heartbeat", "S3: resets its timer", "S3 to S1: OK"]);
     assert_in_order(&rows, &["heartbeat", "S2 to S1: OK"]);
 }
+
+#[test]
+fn a_note_stays_above_an_arrow_that_is_lost() {
+    let steps = "then: drop the next entries from S1 to S3; write k=7 to S1\n\
+        when S1 logged k=7: note on S1: about to send\n+50 ms: heal\n";
+    let rows = rows_of(&format!("show: sequence\n{ELECTED}{steps}"));
+    assert_in_order(&rows, &["S1: about to send", "S3 (lost)"]);
+}
+
+#[test]
+fn a_note_has_the_markup_of_a_caption() {
+    let steps = "then: note on S2: `follow(S1)` tracks S1\n";
+    let rows = rows_of(&format!("show: sequence\nnames: east, west\n{ELECTED}{steps}"));
+    assert_in_order(&rows, &["west: follow(S1) tracks east"]);
+}
