@@ -131,6 +131,14 @@ test("flags choose the step, the language and the strip", () => {
   assert.match(render("--strip").stdout, /<title>Add a learner\. infra1 leads.*After member add/);
 });
 
+test("the image of a whole sequence ignores a caption’s lifelines, and the image of its step has them", () => {
+  write("learner.raft", `${script.replace("image: step 2", "show: sequence")}    lifelines: infra1, infra4\n`);
+  const whole = render().stdout;
+  assert.match(whole, />infra2</);
+  assert.equal(sourceIn(whole).step, 2);
+  assert.doesNotMatch(render("--step", "2").stdout, />infra2</);
+});
+
 test("an invalid script is reported with its line number and leaves the old image alone", () => {
   write("learner.raft", script);
   render("-o", "a #1.svg");

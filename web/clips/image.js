@@ -66,7 +66,7 @@ export class ScriptImage {
    * @param {Choice} choice
    */
   draw(choice = {}) {
-    const { steps, stillsMax } = this.outline;
+    const { steps, stillsMax, isSequence } = this.outline;
     const request = this.#resolveRequest(choice);
     const { step } = request;
     if (step !== "strip" && !(Number.isInteger(step) && step >= 1 && step <= steps)) {
@@ -84,7 +84,9 @@ export class ScriptImage {
     }
 
     const [svg, alternative] = drawn;
-    return { svg: withSource(svg, { script: this.#script, step, lang: this.#lang }), alternative, step };
+    // A diagram of the whole story comes alive at its end.
+    const source = { script: this.#script, step: step === "strip" && isSequence ? steps : step, lang: this.#lang };
+    return { svg: withSource(svg, source), alternative, step: source.step };
   }
 
   free() {
@@ -98,17 +100,14 @@ export class ScriptImage {
    * @returns {ImageRequest}
    */
   #resolveRequest({ step, strip }) {
-    const { asked, steps, isSequence } = this.outline;
-    // A sequence diagram up to its last step already shows all of them.
-    const allSteps = isSequence ? steps : "strip";
-
-    if (strip) return { step: allSteps, source: "--strip" };
+    const { asked, isSequence } = this.outline;
+    if (strip) return { step: "strip", source: "--strip" };
     if (step !== undefined) return { step: Number(step), source: `--step ${step}` };
     if (asked) {
       const value = asked.step === null ? "strip" : `step ${asked.step}`;
-      return { step: asked.step ?? allSteps, source: `image: ${value}`, line: asked.line };
+      return { step: asked.step ?? "strip", source: `image: ${value}`, line: asked.line };
     }
-    const saved = isSequence ? steps : parseScenarioFile(this.#script).step;
+    const saved = isSequence ? "strip" : parseScenarioFile(this.#script).step;
     const [firstLine] = this.#script.split("\n", 1);
     return { step: saved, source: firstLine, line: 1 };
   }

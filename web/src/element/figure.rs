@@ -179,10 +179,14 @@ impl Figure {
         node_of(&self.clip().poster(None, &self.look()))
     }
 
-    /// All steps as the text of an SVG file, and its alt text.
+    /// All steps as the text of an SVG file, and its alt text. A sequence has them in one diagram.
     pub fn strip(&mut self) -> Result<Vec<String>, JsError> {
         let locale = self.locale();
         let look = self.look();
+        if look.is_sequence {
+            let story = self.clip().sequence(None, &look);
+            return Ok(self.svg_and_alt_text(story));
+        }
         // Without captions, the steps are the events in a clip's default range.
         let has_captions = self.example.as_ref().is_some_and(|example| example.has_captions());
         let mut clip = if has_captions {
