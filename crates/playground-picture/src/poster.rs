@@ -218,6 +218,7 @@ impl Poster {
         let (picture, _) = place_still(
             &still,
             &self.scene,
+            &[],
             self.now_us,
             Point::new(INSET, INSET),
             above_caption - INSET,

@@ -100,7 +100,7 @@ pub fn frame(still: &Still, scene: &Rc<Scene>, now_us: u64, caption: Option<&Cap
     // The outline sets the clip apart from a page of the same color. It is inset by half its thickness, so that
     // all of it is visible.
     let border = outline(whole.grown(-0.5));
-    let (picture, _) = place_still(still, scene, now_us, Point::ORIGIN, layout.caption_top);
+    let (picture, _) = place_still(still, scene, &[], now_us, Point::ORIGIN, layout.caption_top);
     let key_row = Rect::new(
         MARGIN / 2.0,
         layout.caption_top - KEY_HEIGHT - MARGIN / 2.0,
@@ -156,11 +156,12 @@ pub(super) fn table_key_elements(still: &Still, scenes: &[&Scene], row: Rect) ->
 pub(super) fn place_still(
     still: &Still,
     scene: &Rc<Scene>,
+    peers: &[Rc<Scene>],
     now_us: u64,
     corner: Point,
     height_max: f64,
 ) -> (Element, f64) {
-    let (content, bounds, natural_scale) = still.content(scene, now_us);
+    let (content, bounds, natural_scale) = still.content(scene, peers, now_us);
     let scale = natural_scale.min(height_max / bounds.height);
     let (box_width, _) = still.size;
     let left = corner.x + (box_width - bounds.width * scale) / 2.0;

@@ -63,12 +63,13 @@ impl Still {
             playing: false,
             ..(**scene).clone()
         });
-        let (content, frame, scale) = self.content(&paused, now_us);
+        let (content, frame, scale) = self.content(&paused, &[], now_us);
         svg_root(frame, scale, self.colors, self.locale).containing(content)
     }
 
-    /// The elements of the image, the area that they fill, and its scale in pixels per unit.
-    pub(super) fn content(&self, scene: &Rc<Scene>, now_us: u64) -> (Vec<Element>, Rect, f64) {
+    /// The elements of the image, the area that they fill, and its scale in pixels per unit. `peers` are the scenes of
+    /// the stills that this one lines up with, after [`Layers::ring_of`].
+    pub(super) fn content(&self, scene: &Rc<Scene>, peers: &[Rc<Scene>], now_us: u64) -> (Vec<Element>, Rect, f64) {
         let scene = &self.layers.ring_of(scene);
         let mut picture = Picture::new(scene, self.size, self.layers, self.locale);
         picture.highlight = self.highlight.clone();
@@ -77,7 +78,7 @@ impl Still {
         let is_table_alone = self.arrangement == Arrangement::LogsOnly;
 
         let table_element = table.map(|place| {
-            let marks = picture.table(scene, place.width, is_table_alone);
+            let marks = picture.table(scene, peers, place.width, is_table_alone);
             Element::group_at(Point::new(place.left, place.top))
                 .containing(marks.iter().map(|mark| mark_element(mark, colors)))
         });

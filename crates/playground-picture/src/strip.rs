@@ -31,8 +31,9 @@ const FONT: Font = Font::regular(15.0);
 /// The space around the strip, and between its stills.
 const MARGIN: f64 = 6.0;
 const GAP: f64 = 18.0;
-/// The heading's height. It leaves room for the button that a page adds when it makes the image interactive.
-const HEADING_HEIGHT: f64 = 48.0;
+const HEADING_CORNER: Point = Point::new(MARGIN + 4.0, 13.5);
+/// Beside the heading, a page adds a button when it makes the image interactive.
+const BUTTON_ROOM: f64 = 125.0;
 /// The disk behind a step's number.
 const NUMBER_RADIUS: f64 = 11.0;
 /// How far a caption is indented to make room for the disk.
@@ -52,7 +53,8 @@ pub struct Panel {
 /// the alternative text.
 pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&str>, description: &str) -> Element {
     let room = width - 2.0 * MARGIN;
-    let columns = column_count(still, &panels, room);
+    let peers: Vec<_> = panels.iter().map(|panel| still.layers.ring_of(&panel.scene)).collect();
+    let columns = column_count(still, &peers, room);
     let column_stride = (room + GAP) / columns as f64;
     let servers_max = panels.iter().map(|panel| panel.scene.seats()).max().unwrap_or(1);
     let still = Still {
@@ -64,14 +66,15 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
     let mut content = Content::default();
     let mut bottom = MARGIN;
     if let Some(heading) = heading {
-        content.texts.push(heading_line(heading, width, &still));
-        bottom = HEADING_HEIGHT;
+        let heading = Paragraph::new(&[Span::words(heading.to_owned())], FONT, room - BUTTON_ROOM);
+        content.texts = heading.elements(HEADING_CORNER, MUTED, still.colors);
+        bottom = heading.height() + 2.0 * HEADING_CORNER.y;
     }
     for row in panels.chunks(columns) {
         let top = bottom;
         for ((column, panel), label) in row.iter().enumerate().zip(&mut labels) {
             let left = MARGIN + column as f64 * column_stride;
-            let panel_bottom = content.add_panel(&still, panel, label, Point::new(left, top));
+            let panel_bottom = content.add_panel(&still, panel, &peers, label, Point::new(left, top));
             bottom = bottom.max(panel_bottom + GAP);
         }
     }
@@ -107,9 +110,9 @@ struct Content {
 
 impl Content {
     /// Draws a panel with `label` as its number. Returns the y of the panel's bottom edge.
-    fn add_panel(&mut self, still: &Still, panel: &Panel, label: String, top_left: Point) -> f64 {
+    fn add_panel(&mut self, still: &Still, panel: &Panel, peers: &[Rc<Scene>], label: String, top_left: Point) -> f64 {
         let (width, _) = still.size;
-        let (picture, height) = place_still(still, &panel.scene, panel.now_us, top_left, f64::MAX);
+        let (picture, height) = place_still(still, &panel.scene, peers, panel.now_us, top_left, f64::MAX);
         self.stills.push(picture);
         self.shapes
             .push(outline(Rect::new(top_left.x, top_left.y, width, height)));
@@ -128,27 +131,19 @@ impl Content {
     }
 }
 
-fn heading_line(heading: &str, width: f64, still: &Still) -> Element {
-    const WIDTH_SHARE_MAX: f64 = 0.62;
-    let runs = vec![(FONT.shortened(heading, WIDTH_SHARE_MAX * width), FONT)];
-    let start = Point::new(MARGIN + 4.0, HEADING_HEIGHT / 2.0);
-    Element::line_of_text(runs, start, FONT, still.colors.of(MUTED))
-}
-
 /// How many stills go side by side in the width `room`. Uses as few rows as possible and fills them evenly: if 4 fit,
-/// 6 panels become 3 + 3 rather than 4 + 2. `panels` must not be empty.
-fn column_count(still: &Still, panels: &[Panel], room: f64) -> usize {
-    let table_width = |panel: &Panel| {
-        Picture::new(&panel.scene, Still::SIZE, still.layers, still.locale)
-            .table_width(&still.layers.ring_of(&panel.scene), room)
+/// 6 panels become 3 + 3 rather than 4 + 2. `scenes` must not be empty.
+fn column_count(still: &Still, scenes: &[Rc<Scene>], room: f64) -> usize {
+    let table_width = |scene: &Rc<Scene>| {
+        Picture::new(scene, Still::SIZE, still.layers, still.locale).table_width(scene, scenes, room)
     };
     let width_min = match still.arrangement {
-        Arrangement::LogsOnly => panels.iter().map(table_width).fold(TABLE_WIDTH_MIN, f64::max),
+        Arrangement::LogsOnly => scenes.iter().map(table_width).fold(TABLE_WIDTH_MIN, f64::max),
         _ => RING_WIDTH_MIN,
     };
     let fitting = (((room + GAP) / (width_min + GAP)) as usize).max(1);
-    let rows = panels.len().div_ceil(fitting);
-    panels.len().div_ceil(rows)
+    let rows = scenes.len().div_ceil(fitting);
+    scenes.len().div_ceil(rows)
 }
 
 /// Returns a label for each panel: normally 1, 2, 3 and so on. If every caption begins with its own label, such as

@@ -19,6 +19,8 @@ mod headings;
 mod pointers;
 mod states;
 
+use std::rc::Rc;
+
 use playground_model::lag::Lag;
 use playground_model::table::{Pointer, TableStyle};
 use playground_model::{EntryState, EntryView, Layer, LogRow, Role, Scene, ServerView};
@@ -92,15 +94,15 @@ impl Row<'_> {
 
 impl Picture {
     /// Draws the table from back to front, with its top left corner at the origin. `is_alone` says that the image has
-    /// no ring; only then can the table go without pointers.
-    pub(super) fn table(&self, scene: &Scene, width: f64, is_alone: bool) -> Vec<Mark> {
+    /// no ring; only then can the table go without pointers. The entries line up with those in the tables of `peers`.
+    pub(super) fn table(&self, scene: &Scene, peers: &[Rc<Scene>], width: f64, is_alone: bool) -> Vec<Mark> {
         let style = if is_alone {
             TableStyle::of_lone_table(self.layers, scene.presentation().omissions, scene.logs.len())
         } else {
             TableStyle::Pointers
         };
         let rows = self.table_rows(scene, style);
-        let headings = self.lay_out_headings(scene, width);
+        let headings = self.lay_out_headings(scene, peers, width);
         let states_width = self.states_width(scene, width);
         let grid_width = width - headings.right - MARGIN - states_width;
         let grid = self.lay_out_grid(scene, &rows, headings.right, grid_width);
@@ -150,8 +152,8 @@ impl Picture {
     }
 
     /// The width that the table needs to show every entry, up to `width_max`.
-    pub(super) fn table_width(&self, scene: &Scene, width_max: f64) -> f64 {
-        let left = self.lay_out_headings(scene, width_max).right;
+    pub(super) fn table_width(&self, scene: &Scene, peers: &[Rc<Scene>], width_max: f64) -> f64 {
+        let left = self.lay_out_headings(scene, peers, width_max).right;
         let states_width = self.states_width(scene, width_max);
         let rows = self.table_rows(scene, TableStyle::Pointers);
         let grid = self.lay_out_grid(scene, &rows, left, width_max - left - MARGIN - states_width);

@@ -1,5 +1,7 @@
 //! The left part of the log table: each server's name, its title (the word for its role) and the author's note on it.
 
+use std::rc::Rc;
+
 use playground_model::{Layer, Role, Scene, ServerView, prose};
 use playground_text::{controls, logs};
 
@@ -43,11 +45,16 @@ impl Picture {
         marks
     }
 
-    /// Lays out the headings of a table of this width, so that they line up in all rows.
-    pub(super) fn lay_out_headings(&self, scene: &Scene, width: f64) -> Headings {
+    /// Lays out the headings of a table of this width, so that they line up in all rows, and with those of `peers`.
+    pub(super) fn lay_out_headings(&self, scene: &Scene, peers: &[Rc<Scene>], width: f64) -> Headings {
         let name_width = |server: &ServerView| BOLD.width(&self.row_name(server, width));
         let title_width = |server: &ServerView| self.row_title(server).map_or(0.0, |title| BOLD.width(&title));
-        let servers = || scene.servers.iter();
+        let servers = || {
+            scene
+                .servers
+                .iter()
+                .chain(peers.iter().flat_map(|peer| peer.servers.iter()))
+        };
         let title_left = 2.0 * MARGIN + servers().map(name_width).fold(0.0, f64::max);
 
         // Leave room for the longest role, so that the columns don't move during a clip.

@@ -385,3 +385,21 @@ fn a_table_has_room_for_entries_on_a_phone() {
     let on_phone = texts(responsive.children.last().unwrap());
     assert!(on_phone.iter().any(|text| text == "no-op"), "{on_phone:?}");
 }
+
+#[test]
+fn a_strip_has_its_whole_title_and_a_note_moves_no_column() {
+    let title = "A title that goes on for so long that it cannot possibly fit on one line above the strip, up to here";
+    let steps = "at 0 ms: say: Plain.\n+1 ms: say: Noted.\n  note on S2: has a lot to say for itself";
+    let mut clip = clip_of(&format!("title: {title}\nleader: S1\n{steps}"));
+    let strip = clip.strip_of_example(&logs_only()).unwrap();
+    assert!(texts(&strip).iter().any(|text| text.ends_with("up to here")));
+
+    // Each panel's position is in its own transform, so its children's positions can be compared.
+    let contents = strip.children.iter().flat_map(|panel| &panel.children);
+    let entries = contents.flat_map(words).filter(|word| word.text == "no-op");
+    let lefts: Vec<f64> = entries.map(|word| word.bounds.left).collect();
+    assert!(
+        lefts.len() > 5 && lefts.iter().all(|left| (left - lefts[0]).abs() < 0.1),
+        "{lefts:?}"
+    );
+}
