@@ -7,8 +7,8 @@ use playground_text::{Arg, logs};
 use raft_core::{Index, Log};
 use raft_sim::kv;
 
-use super::label;
 use super::members::{KnownMembers, MemberChange};
+use super::{SnapshotView, label};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogRow {
@@ -21,8 +21,8 @@ pub struct LogRow {
     pub commit_index: u64,
     /// The index of the last entry on disk.
     pub durable_index: u64,
-    /// If the log is compacted, the term of the entry right before `first_index`.
-    pub snapshot_term: Option<u64>,
+    /// The latest snapshot, if the log is compacted. A trace does not reveal it.
+    pub snapshot: Option<Rc<SnapshotView>>,
     /// The last entry that the latest snapshot includes; 0 without a snapshot. The log may still contain that entry and
     /// earlier ones.
     pub snapshot_index: u64,

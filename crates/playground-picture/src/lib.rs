@@ -50,6 +50,7 @@ pub mod sequence;
 mod servers;
 mod shape;
 pub mod sheet;
+mod snapshot;
 mod spacing;
 mod still;
 pub mod strip;

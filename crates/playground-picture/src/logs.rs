@@ -6,7 +6,7 @@
 
 use playground_model::lag::Lag;
 use playground_model::{EffectKind, LogTail, Scene, Target};
-use playground_text::{logs, picture as words};
+use playground_text::picture as words;
 
 use super::columns::{Columns, DOTS_WIDTH, GAP};
 use super::glyph::Glyph;
@@ -99,7 +99,7 @@ impl Picture {
                     Point::new(tray.left + GAP + DOTS_WIDTH / 2.0, tray.center().y),
                 ));
             }
-            marks.extend(self.tray_snapshot(tray, tail, columns));
+            marks.extend(self.tray_snapshot(scene, server, tray, tail, columns));
             self.draw_tray_entries(scene, server, tray, columns, clock, marks);
         }
     }
@@ -172,24 +172,15 @@ impl Picture {
     }
 
     /// One block for all the columns that a snapshot has replaced.
-    fn tray_snapshot(&self, tray: Rect, tail: &LogTail, columns: &Columns) -> Vec<Mark> {
-        let block = columns.block(tray, columns.first, tail.compacted_index);
-        block.map_or_else(Vec::new, |block| {
-            self.snapshot_block(block.grown(-1.0), self.ring.metrics().note)
-        })
-    }
-
-    pub(super) fn snapshot_block(&self, block: Rect, font: Font) -> Vec<Mark> {
-        let word = self.localize(&logs::snapshot());
-        let content = if font.width(&word) + 4.0 <= block.width && font.size() <= block.height {
-            Glyph::plain_text(word, font, MUTED)
-        } else {
-            Glyph::icon(Icon::Disk, block.height * 0.6, MUTED)
+    fn tray_snapshot(&self, scene: &Scene, server: u64, tray: Rect, tail: &LogTail, columns: &Columns) -> Vec<Mark> {
+        let Some(block) = columns.block(tray, columns.first, tail.compacted_index) else {
+            return Vec::new();
         };
-        vec![
-            Mark::plate(block, 1.0, Some(PANEL), Some(Pen::new(MUTED, 1.3))),
-            Mark::stamp(content, block.center()),
-        ]
+        // During playback, the table's rows can be older than the ring.
+        let mut rows = scene.logs.iter();
+        let row = rows.find(|row| row.server == server && row.first_index == tail.compacted_index + 1);
+        let font = Font::regular(self.ring.metrics().note.size().min(12.0));
+        self.snapshot_block(row, block.grown(-1.0), font)
     }
 }
 

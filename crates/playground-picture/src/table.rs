@@ -59,6 +59,7 @@ const STRIPE_OPACITY: f64 = 0.08;
 const FONT: Font = Font::regular(13.0);
 const BOLD: Font = Font::bold(13.0);
 const POINTER_FONT: Font = Font::regular(11.0);
+const SNAPSHOT_FONT: Font = Font::regular(12.0);
 const TERM_FONT: Font = Font::bold(17.0);
 
 pub fn height(servers: usize) -> f64 {
@@ -224,7 +225,7 @@ impl Picture {
         let mut compacted = compacted.filter_map(|&index| grid.cell(index, top));
         if let Some(first) = compacted.next() {
             let width = compacted.last().unwrap_or(first).right() - first.left;
-            marks.extend(self.snapshot_block(Rect { width, ..first }, FONT));
+            marks.extend(self.snapshot_block(Some(log), Rect { width, ..first }, SNAPSHOT_FONT));
         }
     }
 

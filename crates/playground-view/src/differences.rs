@@ -92,7 +92,7 @@ mod tests {
                 ..SimulatedLog::default()
             }),
             first_index: log.first_index().0,
-            snapshot_term: None,
+            snapshot: None,
             snapshot_index: 0,
             commit_index: 0,
             durable_index: 0,

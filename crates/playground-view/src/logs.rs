@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use playground_model::{LogEntries, LogRow, ProgressView, SimulatedLog};
+use playground_model::{LogEntries, LogRow, ProgressView, SimulatedLog, SnapshotView};
 use raft_core::{Index, Node, NodeId, Payload, Rule, Snapshot, Term};
 use raft_sim::{World, kv};
 
@@ -66,12 +66,19 @@ fn log_row(
         commit_index: commit_index.0,
         durable_index: durable_index.0,
         snapshot_index: snapshot.last.index.0,
-        snapshot_term: (log.base().index.0 > 0).then_some(log.base().term.0),
+        snapshot: (log.base().index.0 > 0).then(|| snapshot_view(snapshot, last)),
         differing: Rc::default(),
         progress: leader.and_then(|leader| progress(leader, server.id())),
         state: key_values(server.state(), last.map(|row| &row.state)),
         differing_keys: Rc::default(),
         crashed: node.is_none(),
+    }
+}
+
+fn snapshot_view(snapshot: &Snapshot, last: Option<&LogRow>) -> Rc<SnapshotView> {
+    match last.and_then(|row| row.snapshot.as_ref()) {
+        Some(last) if last.source == *snapshot => Rc::clone(last),
+        _ => Rc::new(SnapshotView::new(snapshot)),
     }
 }
 

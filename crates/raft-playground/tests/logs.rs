@@ -107,7 +107,7 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
         session.update(Action::WriteNext);
         session.advance_us(SECOND_US / 5);
     }
-    assert_eq!(row(&session.scene(), leader).snapshot_term, None);
+    assert_eq!(row(&session.scene(), leader).snapshot, None);
 
     session.issue(Command::TakeSnapshot { server: NodeId(leader) });
     session.advance_us(100_000);
@@ -122,7 +122,10 @@ fn a_compacted_log_says_what_its_snapshot_holds() {
     let other = row(&scene, leader % 5 + 1);
     assert_eq!(other.first_index, 1);
     assert_eq!(other.snapshot_index, 0);
-    assert_eq!(compacted.snapshot_term, other.entries.get(4).map(|entry| entry.term));
+    assert_eq!(
+        Some(compacted.snapshot_end().1),
+        other.entries.get(4).map(|entry| entry.term)
+    );
     assert!(
         scene.logs.iter().all(|row| row.differing.is_empty()),
         "nothing contradicts a snapshot"

@@ -169,7 +169,7 @@ impl Extent {
     /// The extent that covers all logs. `has_spare_column` adds an empty column for the longest log's next entry.
     pub(super) fn of(logs: &[LogRow], has_spare_column: bool) -> Extent {
         // A snapshot needs at least the column of its last index, which is just before the log's first entry.
-        let first_column = |row: &LogRow| row.first_index - u64::from(row.snapshot_term.is_some());
+        let first_column = |row: &LogRow| row.first_index - u64::from(row.first_index > 1);
         let first = logs.iter().map(first_column).min().unwrap_or(1);
         let last = logs.iter().map(LogRow::last_index).max().unwrap_or(0) + u64::from(has_spare_column);
         Extent {

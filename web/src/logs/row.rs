@@ -24,6 +24,7 @@ use crate::ui::{Part, Ui};
 struct RowProps {
     row: LogRow,
     pointers: Vec<Pointer>,
+    snapshot_facts: Vec<Text>,
     /// What the example's author leaves out, such as no-ops.
     omissions: Omissions,
     /// The indexes whose whole column is omitted.
@@ -60,6 +61,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
     let is_selected = selected_server == Some(row.server);
     let row_props = RowProps {
         row: row.clone(),
+        snapshot_facts: row.snapshot_facts(props.layers),
         pointers: pointers_in_view(row, server, props),
         omissions: props.omissions,
         hidden_columns: hidden_columns.to_vec(),
@@ -237,22 +239,22 @@ fn snapshot_cell(props: &RowProps) -> Html {
     let locale = props.ui.locale;
     let Columns { from, to, .. } = props.columns;
     let last_compacted = row.first_index - 1;
-    let Some(term) = row.snapshot_term else {
-        return Html::default();
-    };
     // None of the compacted entries has a rendered column.
-    if last_compacted < from {
+    if last_compacted < from.max(1) {
         return Html::default();
     }
 
     let rendered_to = to.min(last_compacted);
-    let title = logs::snapshot_of(last_compacted, term).text(locale);
+    let (last_index, term) = row.snapshot_end();
+    let title = logs::snapshot_of(last_index, term).text(locale);
     let class = classes!("entry", "snapshot", "committed", term_class(term));
     html! {
         <td key={0} class="entry-cell compacted marked" colspan={(rendered_to + 1 - from).to_string()}>
             <span {class} role="img" aria-label={title.clone()} {title}>
-                <b>{ "1–" }{ last_compacted }</b>
-                <small>{ logs::snapshot().text(locale) }</small>
+                <span>
+                    <small>{ logs::snapshot().text(locale) }</small>
+                    { for props.snapshot_facts.iter().map(|fact| html! { <span>{ fact.text(locale) }</span> }) }
+                </span>
             </span>
             // Of the pointers into the block, only those at its last index are drawn.
             if rendered_to == last_compacted { { pointers::view(&props.pointers, last_compacted, locale) } }

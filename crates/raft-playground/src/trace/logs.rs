@@ -44,7 +44,7 @@ impl SharedLogs {
             first_index: base + 1,
             commit_index: commit,
             durable_index: server.log.last_index(),
-            snapshot_term: (base > 0).then_some(0),
+            snapshot: None,
             snapshot_index: server.snapshot,
             differing: leader
                 .map(|leader| differing_indexes(run, &server.log, leader))

@@ -161,3 +161,13 @@ fn without_the_followers_pointers_one_line_spans_the_committed_entries() {
     assert!(contains_word(&words, "c=3"), "{words:?}");
     assert!(!contains_word(&words, "commitIndex"), "{words:?}");
 }
+
+#[test]
+fn a_snapshot_shows_its_own_index_term_and_values() {
+    let steps = "then: take a snapshot on S2; write x=2 by c1\nwhen everybody has x=2: say: Overwritten.";
+    let header = "compaction keeps: 0 entries\nmanual snapshot reserve: none";
+    let table = table(&format!("{header}\n{ONE_WRITE}\n{steps}")).unwrap();
+    let texts = table.iter().map(|word| &*word.text);
+    let in_box: Vec<_> = texts.skip_while(|&text| text != "snapshot").take(4).collect();
+    assert_eq!(in_box, ["snapshot", "1–2", "term 1", "x=1"]);
+}
