@@ -14,8 +14,8 @@
 
 use std::rc::Rc;
 
-use playground_model::Scene;
 use playground_model::prose::Span;
+use playground_model::{Layers, Scene};
 
 use super::paragraph::Paragraph;
 use super::poster::RingHeights;
@@ -46,6 +46,8 @@ const TABLE_WIDTH_MIN: f64 = 300.0;
 pub struct Panel {
     pub scene: Rc<Scene>,
     pub now_us: u64,
+    /// Overrides the strip's layers.
+    pub layers: Layers,
     pub caption: Vec<Span>,
 }
 
@@ -111,6 +113,10 @@ struct Content {
 impl Content {
     /// Draws a panel with `label` as its number. Returns the y of the panel's bottom edge.
     fn add_panel(&mut self, still: &Still, panel: &Panel, peers: &[Rc<Scene>], label: String, top_left: Point) -> f64 {
+        let still = &Still {
+            layers: panel.layers,
+            ..still.clone()
+        };
         let (width, _) = still.size;
         let (picture, height) = place_still(still, &panel.scene, peers, panel.now_us, top_left, f64::MAX);
         self.stills.push(picture);

@@ -10,6 +10,7 @@
 //! A *step* is a caption with its moment. A *stop* is a step that was chosen in advance, like an example's captions.
 //! The other steps come from the *story*, the page's list of events. The *reader* is the person who saves the clip.
 
+mod calm;
 mod defaults;
 mod film;
 mod poster;

@@ -17,6 +17,7 @@ use playground_picture::poster::Poster;
 use playground_picture::svg::{Colors, Element};
 use playground_view::{Headline, headline};
 
+use super::calm::calm_layers;
 use super::steps::{Step, join_sentences};
 use super::{Clip, Look};
 use crate::session::Position;
@@ -64,6 +65,7 @@ impl Clip {
             step: step.unwrap_or(0),
             still: Still {
                 colors: Colors::Flat(look.theme),
+                layers: calm_layers(look.layers, &scene),
                 ..self.still_settings(look)
             },
             scene,

@@ -3,10 +3,12 @@
 //! Each still shows a [`Step`]: a caption and its *pose*, the moment to draw. A step is a *stop* if it was chosen in
 //! advance, like an example's captions. The other steps come from the events of the history.
 
+use playground_model::{Layers, Scene};
 use playground_picture::svg::Element;
 use playground_picture::{poster, strip};
 use playground_text::{Text, share as words};
 
+use super::calm::calm_layers;
 use super::steps::Step;
 use super::{Clip, Look, Range, STILLS_MAX};
 
@@ -26,7 +28,7 @@ impl Clip {
         if let Some(last) = steps.last_mut().filter(|last| !last.is_stop) {
             last.pose.us = last.pose.us.max(*range.end());
         }
-        self.draw_strip(&steps, None, look)
+        self.draw_strip(&steps, None, look, |layers, _| layers)
     }
 
     /// Draws a strip of exactly the example's captions, however far apart they are.
@@ -34,18 +36,26 @@ impl Clip {
         if self.stops.is_empty() {
             self.strip(&self.default_range(), look)
         } else {
-            self.draw_strip(&self.stops.clone(), self.title().as_deref(), look)
+            self.draw_strip(&self.stops.clone(), self.title().as_deref(), look, calm_layers)
         }
     }
 
-    fn draw_strip(&mut self, steps: &[Step], heading: Option<&str>, look: &Look) -> Result<Element, Text> {
+    fn draw_strip(
+        &mut self,
+        steps: &[Step],
+        heading: Option<&str>,
+        look: &Look,
+        layers_for: fn(Layers, &Scene) -> Layers,
+    ) -> Result<Element, Text> {
         if steps.len() > STILLS_MAX {
             return Err(words::too_many_stills(steps.len() as u64, STILLS_MAX as u64));
         }
         let panels: Vec<strip::Panel> = steps
             .iter()
-            .map(|step| strip::Panel {
-                scene: self.scene_at_stop(step.pose, step.example_stop),
+            .map(|step| (step, self.scene_at_stop(step.pose, step.example_stop)))
+            .map(|(step, scene)| strip::Panel {
+                layers: layers_for(look.layers, &scene),
+                scene,
                 now_us: step.pose.us,
                 caption: if look.has_captions {
                     step.caption.clone()

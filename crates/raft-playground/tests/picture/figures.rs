@@ -403,3 +403,20 @@ fn a_strip_has_its_whole_title_and_a_note_moves_no_column() {
         "{lefts:?}"
     );
 }
+
+#[test]
+fn a_still_leaves_out_the_routine_but_not_the_news() {
+    let poster = |steps: &str, layers: &str| {
+        let look = Look {
+            layers: Layers::parse(layers).unwrap(),
+            ..Look::default()
+        };
+        let script = format!("title: t\nleader: S1\n{steps}\n+5 ms: say: Now.");
+        clip_of(&script).poster(None, &look).to_string()
+    };
+    let routine = "when S1 sent heartbeat to S2";
+    assert_eq!(poster(routine, ""), poster(routine, "-messages -timers"));
+    assert!(poster(routine, "-replies").contains("data-message"));
+    assert!(poster("at 0 ms: write k=7 to S1\nwhen S1 logged k=7", "").contains("data-message"));
+    assert_ne!(poster("at 0 ms: crash S1", ""), poster("at 0 ms: crash S1", "-timers"));
+}
