@@ -27,6 +27,8 @@ import { createInterface } from "node:readline";
 import { afterEach, beforeEach, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
+import { optimize } from "svgo";
+
 import { sourceIn } from "../../web/element/image-file.js";
 import { script } from "../manual.mjs";
 import { packageFolder } from "../programs.mjs";
@@ -82,11 +84,12 @@ test("a folder gets an image beside each script, and --check finds those that ar
 });
 
 test("an image carries any script unchanged", () => {
-  const odd = `${script}# </metadata> ]]> &amp; $& "  '\t\u0001\uffff 中文 🙂\n`;
+  const odd = `${script}# </metadata> ]]> &amp; $& "  '\t\u0001\uffff 中文\u3000\u3000🙂\n`;
   const { stdout } = spawnSync(process.execPath, [CLI, "render", "-"], { input: odd, encoding: "utf8" });
   assert.equal(sourceIn(stdout).script, odd);
   // The script also survives a tool that collapses the SVG's whitespace.
   assert.equal(sourceIn(stdout.replace(/\s+/g, " ")).script, odd);
+  assert.equal(sourceIn(optimize(stdout).data).script, odd);
 });
 
 test("--watch renders changed and new scripts, and keeps running after an invalid one", async (context) => {

@@ -6,9 +6,12 @@
 
 import { readFileSync } from "node:fs";
 
+import { optimize } from "svgo";
+
 import { script as LEARNER } from "../manual.mjs";
 import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";
+import { SCRIPTS } from "./live-images.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { imageOf } from "./posters.mjs";
 
@@ -35,8 +38,7 @@ const HEIGHT_PRECISION = -0.5;
  * Opens an article whose `a.raft.svg` is the script's image. `body` is HTML, or a function from the image's SVG to
  * HTML. `html` holds attributes for the root element.
  */
-async function openArticle(page, body, { script = LEARNER, html = "" } = {}) {
-  const svg = imageOf(script);
+async function openArticle(page, body, { script = LEARNER, svg = imageOf(script), html = "" } = {}) {
   await page.route("**/*.raft*.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: svg }));
   const head =
     `<!doctype html><html lang="en" ${html}><meta charset="utf-8">` +
@@ -144,6 +146,26 @@ test("only images that carry a script come alive, once they are near", async ({ 
   await expect(page.locator("#far .caption:visible")).toHaveCount(2);
   await expect(page.locator("raft-playground")).toHaveCount(2);
 });
+
+for (const [kind, script] of Object.entries(SCRIPTS)) {
+  test(`after SVGO, an image has the same dark colors and comes alive: ${kind}`, async ({ page }) => {
+    const original = imageOf(script);
+    const optimized = optimize(original, { multipass: true }).data;
+    await page.emulateMedia({ colorScheme: "dark" });
+    const colorsOf = async (svg) => {
+      await page.goto(`data:image/svg+xml,${encodeURIComponent(svg)}`);
+      const colors = await page.evaluate(() =>
+        [...document.querySelectorAll("text, path, rect")].map((shape) => {
+          const { fill, stroke } = getComputedStyle(shape);
+          return `${shape.textContent} ${fill} ${stroke}`;
+        }),
+      );
+      return new Set(colors);
+    };
+    expect(await colorsOf(optimized)).toEqual(await colorsOf(original));
+    await expect(caption(await openArticle(page, IMAGE, { svg: optimized }))).toBeVisible();
+  });
+}
 
 // A React site such as Docusaurus "hydrates" its static HTML, which must not change until that is done.
 test("a figure waits for hydration", async ({ page }) => {

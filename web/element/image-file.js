@@ -1,5 +1,6 @@
-// The script inside a figure's image. It is JSON in the SVG's `<metadata>`, so that it survives tools that change line
-// endings or collapse white space. No XML parser reads it: Node has none, and Trusted Types forbid the browser's.
+// The script inside a figure's image. It is JSON, so that it survives tools that change line endings or collapse white
+// space. An image has it twice: in a data attribute, which optimizers keep, and in `<metadata>`, the only place
+// that older releases read and write. No XML parser reads it: Node has none, and Trusted Types forbid the browser's.
 
 /**
  * @typedef {object} Source
@@ -9,6 +10,7 @@
  */
 
 const VERSION = 1;
+const ATTRIBUTE = /\sdata-raft-playground=(["'])([^]*?)\1/;
 const METADATA = /<metadata\s[^>]*\bid=["']raft-playground["'][^>]*>([^<]*)</;
 /** @type {Record<string, string>} */
 const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
@@ -20,8 +22,10 @@ const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 export function withSource(svg, source) {
   // JSON's own escapes also cover what XML cannot hold.
   const escaped = (/** @type {string} */ letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  const json = JSON.stringify({ version: VERSION, ...source }).replace(/[<>&\ufffe\uffff]| (?= )/g, escaped);
-  return svg.replace(/<\/svg>$/, (end) => `<metadata id="raft-playground">${json}</metadata>${end}\n`);
+  const json = JSON.stringify({ version: VERSION, ...source }).replace(/[<>&'\ufffe\uffff]|[^\S ]| (?= )/g, escaped);
+  return svg
+    .replace(">", () => ` data-raft-playground='${json}'>`)
+    .replace(/<\/svg>$/, (end) => `<metadata id="raft-playground">${json}</metadata>${end}\n`);
 }
 
 /**
@@ -31,7 +35,10 @@ export function withSource(svg, source) {
  */
 export function sourceIn(svg) {
   // An editor that has saved the file again may have added entities.
-  const json = METADATA.exec(svg)?.[1].replace(/&(amp|lt|gt|quot|apos);/g, (_, name) => ENTITIES[name]);
+  const json = (ATTRIBUTE.exec(svg)?.[2] ?? METADATA.exec(svg)?.[1])?.replace(
+    /&(amp|lt|gt|quot|apos);/g,
+    (_, name) => ENTITIES[name],
+  );
   try {
     const { version, script, step, lang } = JSON.parse(json ?? "");
     return version === VERSION && typeof script === "string" ? { script, step, lang } : undefined;

@@ -133,25 +133,31 @@ impl Element {
     /// Adds a style sheet that turns a light image dark in a browser's dark mode. The attributes keep their light
     /// colors, because converters support neither media queries nor custom properties.
     #[must_use]
-    pub fn following_theme(self) -> Element {
+    pub fn following_theme(mut self) -> Element {
         let mut rules = BTreeSet::new();
         self.add_dark_rules(&mut rules);
         let rules: String = rules.into_iter().collect();
         self.containing([Element::new("style").with_text(format!("@media(prefers-color-scheme:dark){{{rules}}}"))])
     }
 
-    /// Collects a CSS rule for each light palette color in this tree, which replaces it with its dark counterpart.
-    fn add_dark_rules(&self, rules: &mut BTreeSet<String>) {
+    /// Gives each light palette color in this tree a class, and collects the rules that make those classes dark. The
+    /// rules cannot select by the color itself, because optimizers rewrite `#ffffff` as `#fff`.
+    fn add_dark_rules(&mut self, rules: &mut BTreeSet<String>) {
+        let mut classes = Vec::new();
         for (name, value) in &self.attributes {
-            if !["fill", "stroke"].contains(name) {
-                continue;
-            }
-            if let Some(shade) = shades().find(|shade| shade.light.to_string() == *value) {
+            if ["fill", "stroke"].contains(name)
+                && let Some(shade) = shades().find(|shade| shade.light.to_string() == *value)
+            {
+                let class = format!("{name}-{}", shade.name);
                 // `:root` keeps the rule from applying to a page that inlines the image.
-                rules.insert(format!("svg:root [{name}='{value}']{{{name}:{}}}", shade.dark));
+                rules.insert(format!("svg:root .{class}{{{name}:{}}}", shade.dark));
+                classes.push(class);
             }
         }
-        for child in &self.children {
+        if !classes.is_empty() {
+            self.attributes.push(("class", classes.join(" ")));
+        }
+        for child in &mut self.children {
             child.add_dark_rules(rules);
         }
     }

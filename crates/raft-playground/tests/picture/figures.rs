@@ -291,24 +291,28 @@ fn an_image_turns_every_color_dark() {
     let dark = image_in(Theme::Dark);
 
     // An image that follows the reader's theme is the light one plus a style sheet, which must give the dark one.
-    let light_svg = light.to_string();
-    let image = light.following_theme();
-    let style_sheet = &image.children.last().unwrap().text;
-    assert_eq!(apply_dark_colors(&light_svg, style_sheet), dark.to_string());
+    let mut image = light.following_theme();
+    let style_sheet = image.children.pop().unwrap().text;
+    apply_dark_colors(&mut image, &style_sheet);
+    assert_eq!(image, dark);
 }
 
-/// Applies the style sheet's rules, which look like `svg:root [fill='#ffffff']{fill:#1b1e24}`.
-fn apply_dark_colors(svg: &str, style_sheet: &str) -> String {
-    let mut switched = svg.to_owned();
-    for rule in style_sheet.split("svg:root [").skip(1) {
-        let (name, rest) = rule.split_once("='").unwrap();
-        let (from, rest) = rest.split_once('\'').unwrap();
-        let (_, rest) = rest.split_once(':').unwrap();
-        let (to, _) = rest.split_once('}').unwrap();
-        // The temporary prefix "dark" keeps a later rule from replacing the color again.
-        switched = switched.replace(&format!(" {name}=\"{from}\""), &format!(" {name}=\"dark{to}\""));
+/// Replaces each class with the color from its rule, which looks like `svg:root .fill-panel{fill:#1b1e24}`.
+fn apply_dark_colors(element: &mut Element, style_sheet: &str) {
+    let (_, classes) = element
+        .attributes
+        .pop_if(|(name, _)| *name == "class")
+        .unwrap_or_default();
+    for class in classes.split_whitespace() {
+        for (name, value) in &mut element.attributes {
+            if let Some((_, rest)) = style_sheet.split_once(&format!(".{class}{{{name}:")) {
+                rest.split_once('}').unwrap().0.clone_into(value);
+            }
+        }
     }
-    switched.replace("=\"dark#", "=\"#")
+    for child in &mut element.children {
+        apply_dark_colors(child, style_sheet);
+    }
 }
 
 /// [`SCRIPT`] with `image: step 2`. The new heading goes on line 3, after a comment and the version.
