@@ -83,6 +83,16 @@ test("a folder gets an image beside each script, and --check finds those that ar
   );
 });
 
+test("--check warns of images whose script is gone", () => {
+  write("kept.raft", script);
+  runCli("render", ".");
+  write("orphan.raft.svg", read("kept.raft.svg"));
+  write("stripped.raft.svg", "<svg/>");
+  const { status, stderr } = runCli("render", ".", "--check");
+  assert.equal(status, 0);
+  assert.match(stderr, /^Warning: orphan.* no orphan\.raft\..*\nWarning: stripped.* static\.\n$/);
+});
+
 test("an image carries any script unchanged", () => {
   const odd = `${script}# </metadata> ]]> &amp; $& "  '\t\u0001\uffff 中文\u3000\u3000🙂\n`;
   const { stdout } = spawnSync(process.execPath, [CLI, "render", "-"], { input: odd, encoding: "utf8" });

@@ -42,11 +42,12 @@ export function statusOf(path) {
 }
 
 /**
- * The scripts under a folder, in order. Leaves out hidden files and folders, `node_modules` and links to folders.
+ * The files under a folder, in order. Leaves out hidden files and folders, `node_modules` and links to folders.
  * @param {string} folder
+ * @param {RegExp} pattern What their names must match.
  * @returns {string[]}
  */
-export function scriptsUnder(folder) {
+export function filesUnder(folder, pattern) {
   let entries;
   try {
     entries = readdirSync(folder, { withFileTypes: true });
@@ -59,8 +60,8 @@ export function scriptsUnder(folder) {
   return visible
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      if (entry.isDirectory()) return scriptsUnder(path);
-      return /\.raft$/i.test(entry.name) ? [path] : [];
+      if (entry.isDirectory()) return filesUnder(path, pattern);
+      return pattern.test(entry.name) ? [path] : [];
     })
     .sort();
 }

@@ -4,9 +4,10 @@ import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { posterTag } from "../clips/embed-code.js";
+import { sourceIn } from "../element/image-file.js";
 import { STDIO_PATH, wrongUsage } from "./command-line.js";
 import { draw } from "./draw.js";
-import { contentOf, replaceFile, scriptsUnder, statusOf } from "./files.js";
+import { contentOf, filesUnder, replaceFile, statusOf } from "./files.js";
 import { FAILED, Refusal, report } from "./refusal.js";
 import { words } from "./words.js";
 
@@ -25,10 +26,21 @@ export async function render(path, flags) {
   if (isFolder && flags.step !== undefined) throw wrongUsage(words("step_of_folder", path, "--step"));
   if (modeFlag && (path === STDIO_PATH || flags.output === STDIO_PATH)) throw wrongUsage(words("needs_file", modeFlag));
 
-  const findScripts = () => (isFolder ? scriptsUnder(path) : [path]);
+  if (isFolder && flags.check) filesUnder(path, /\.raft\.svg$/i).forEach(warnOfLostScript);
+  const findScripts = () => (isFolder ? filesUnder(path, /\.raft$/i) : [path]);
   if (flags.watch && statusOf(path)) await watch(path, findScripts, flags);
   else if (isFolder || modeFlag) await updateAll(path, findScripts(), flags);
   else await renderOne(path, flags);
+}
+
+/**
+ * This is only a warning, because an image that was saved from the page has never had a script file.
+ * @param {string} image
+ */
+function warnOfLostScript(image) {
+  const script = image.replace(/\.svg$/i, "");
+  if (!sourceIn(String(contentOf(image)))) console.error(words("stripped", image));
+  else if (!statusOf(script)) console.error(words("orphan", image, script));
 }
 
 /** @type {(file: string, flags: Flags) => Promise<void>} */

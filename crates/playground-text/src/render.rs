@@ -42,6 +42,9 @@ crate::texts! {
     unchanged(name: &str) = "The image of {name} is up to date.", "{name} 的图片已是最新。";
     stale(name: &str) = "{name} is out of date.", "{name} 已过期。";
     missing(name: &str) = "{name} is missing.", "缺少 {name}。";
+    orphan(image: &str, script: &str) = "Warning: {image} cannot be checked, because there is no {script}. To get the script back, drop the image on the playground.",
+        "警告：找不到 {script}，无法检查 {image}。把图片拖进演练场即可找回脚本。";
+    stripped(image: &str) = "Warning: {image} no longer carries its script, so it will stay static.", "警告：{image} 内嵌的脚本已丢失，只能显示为静态图片。";
     how_to_update = "Run the same command without --check to draw the images again.", "去掉 --check 再运行一次，即可重画图片。";
     up_to_date(count) = "{count} {count|image is|images are} up to date.", "{count} 张图片是最新的。";
     watching(name: &str) = "Watching {name}. Press Ctrl+C to stop.", "正在监视 {name}，按 Ctrl+C 停止。";
