@@ -4,7 +4,7 @@ use playground_text::{Text, logs, trace};
 use raft_core::Snapshot;
 use raft_sim::kv;
 
-use crate::{Layers, LogRow};
+use crate::{Layer, Layers, LogRow};
 
 /// Values are listed until they would take more bytes than this. The rest are counted.
 const VALUES_BYTES_MAX: usize = 32;
@@ -46,7 +46,7 @@ impl LogRow {
         if let Some(snapshot) = &self.snapshot {
             facts.extend(
                 layers
-                    .has(Layers::TERMS)
+                    .has(Layer::Terms)
                     .then(|| logs::term(snapshot.source.last.term.0)),
             );
             facts.extend((!snapshot.values.is_empty()).then(|| trace::name(&snapshot.values)));

@@ -134,7 +134,12 @@ impl App {
             Msg::AnnouncerReady => return self.announcer.resume(),
             Msg::Resized => {
                 let Some(root) = self.root.element() else { return false };
+                let (old_width, _) = self.appearance.sequence_size;
                 let has_new_layout = self.appearance.measure(&root, &self.drawing.scene);
+                // A narrower diagram wraps its labels, and so needs more height.
+                if (self.appearance.sequence_size.0 - old_width).abs() >= 1.0 {
+                    self.fit_sequence(&root);
+                }
                 return has_new_layout;
             }
             Msg::LookChanged => {

@@ -78,8 +78,6 @@ impl App {
     /// Makes a figure tall enough for its whole sequence diagram, within limits. This applies only if the example,
     /// rather than the element's attributes, asks for the diagram.
     pub(super) fn fit_sequence(&self, root: &web_sys::Element) {
-        const HEIGHT_MIN: f64 = 180.0;
-        const HEIGHT_MAX: f64 = 720.0;
         // A figure that the reader has changed keeps its height.
         if self.drawing.scene.example.as_ref().is_some_and(|open| open.has_left) {
             return;
@@ -87,11 +85,10 @@ impl App {
         let is_chosen_by_example = self.appearance.show.has(PartSet::SEQUENCE) && !self.appearance.has_own_parts();
         let height = if is_chosen_by_example {
             let (mut clip, look, _) = self.clip();
-            clip.sequence_height(&look)
+            clip.sequence_height(&look, self.appearance.sequence_size.0)
         } else {
             None
         };
-        let height = height.map(|height| height.clamp(HEIGHT_MIN, HEIGHT_MAX));
         frame::set_sequence_height(root, height);
     }
 

@@ -7,6 +7,7 @@
 use js_sys::{Function, Promise, Reflect};
 use raft_playground::layout::Frame;
 use raft_playground::model::Scene;
+use raft_playground::picture::sequence::Heights;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
@@ -65,15 +66,22 @@ fn reserve_height(root: &Element, scene: &Scene) {
 }
 
 /// Tells `height.css` how tall the sequence diagram is, if that is known.
-pub(crate) fn set_sequence_height(root: &Element, height: Option<f64>) {
+pub(crate) fn set_sequence_height(root: &Element, heights: Option<Heights>) {
     /// The diagram's margins.
     const MARGINS_PX: f64 = 12.0;
+    const HEIGHT_MIN: f64 = 180.0;
+    const HEIGHT_MAX: f64 = 720.0;
     let Some(container) = sized_box(root) else {
         return;
     };
-    match height {
-        Some(height) => set_css_number(&container, "--sequence-pixels", (height + MARGINS_PX).ceil()),
-        None => drop(container.style().remove_property("--sequence-pixels")),
+    let preferred = heights.map(|heights| heights.comfortable.clamp(HEIGHT_MIN, HEIGHT_MAX) + MARGINS_PX);
+    // `sequence_size` subtracts a pixel.
+    let whole = heights.map(|heights| heights.tight + 1.0);
+    for (name, height) in [("--sequence-pixels", preferred), ("--whole-sequence-pixels", whole)] {
+        match height {
+            Some(height) => set_css_number(&container, name, height.ceil()),
+            None => drop(container.style().remove_property(name)),
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use super::{Drawing, HEADS_HEIGHT, Subject, draw};
 use crate::layout::{Font, Point, Rect};
 use crate::palette::{EDGE, INK, MUTED, PANEL};
 use crate::paragraph::Paragraph;
+use crate::poster::CAPTION_HEIGHT;
 use crate::shape::{self, Pen, Shape};
 use crate::still::svg_root;
 use crate::svg::{Colors, Element};
@@ -52,9 +53,11 @@ pub fn draw_image(subject: &Subject, texts: &Words, width: f64, colors: Colors) 
     let captions_top = INSET + (HEADS_HEIGHT + drawing.height) * scale + GAP_BEFORE_CAPTIONS;
     let diagram = diagram_element(drawing, scale, colors);
 
-    // The image's height is known once the captions have been wrapped.
+    // The image's height is known once the captions have been wrapped. They get as much room as in the live figure.
     let (captions, captions_bottom) = caption_elements(subject, texts, captions_top, width, colors);
-    let height = (captions_bottom + TITLE_HEIGHT).max(HEIGHT_MIN).round();
+    let height = (captions_bottom.max(captions_top + CAPTION_HEIGHT) + TITLE_HEIGHT)
+        .max(HEIGHT_MIN)
+        .round();
     let image = Rect::new(0.0, 0.0, width, height);
 
     let alternative_text = Element::new("title").with_text(texts.description.to_owned());

@@ -202,11 +202,33 @@ pub fn is_numbered_live(layers: Layers) -> bool {
     !layers.has(Layer::States)
 }
 
-/// The height at which a story's diagram, with its heads, has a little space between its rows.
-pub fn comfortable_height(subject: &Subject, width: f64) -> f64 {
-    const SPACE_PER_PART: f64 = 3.0;
-    let tight = draw(subject, width, 0.0);
-    HEADS_HEIGHT + tight.height + SPACE_PER_PART * tight.parts.len() as f64
+/// How tall a story's diagram is, with its heads.
+#[derive(Clone, Copy, Debug)]
+pub struct Heights {
+    /// The least height that shows every row.
+    pub tight: f64,
+    /// With a little space between the rows.
+    pub comfortable: f64,
+}
+
+impl Heights {
+    pub fn of(subject: &Subject, width: f64) -> Heights {
+        const SPACE_PER_PART: f64 = 3.0;
+        let drawing = draw(subject, width, 0.0);
+        let tight = HEADS_HEIGHT + drawing.height;
+        Heights {
+            tight,
+            comfortable: tight + SPACE_PER_PART * drawing.parts.len() as f64,
+        }
+    }
+
+    #[must_use]
+    pub fn max(self, other: Heights) -> Heights {
+        Heights {
+            tight: self.tight.max(other.tight),
+            comfortable: self.comfortable.max(other.comfortable),
+        }
+    }
 }
 
 /// Draws a diagram for a window of this size, including the heads. A `window_height` of 0 gives the tightest diagram.

@@ -1,20 +1,20 @@
 //! Leaves the cluster's routine out of a figure's still. Heartbeats and timers make sense in motion, but in a still
 //! they only distract from what the caption is about.
 
-use playground_model::{Cargo, Layers, MessageKind, MessageView, Scene};
+use playground_model::{Cargo, Layer, Layers, MessageKind, MessageView, Scene};
 
 /// The layers for a still of a scene. An author who has chosen among the kinds of messages gets exactly that choice.
 pub(super) fn calm_layers(mut layers: Layers, scene: &Scene) -> Layers {
-    let kinds = [Layers::HEARTBEATS, Layers::ENTRIES, Layers::REPLIES, Layers::ELECTIONS];
+    let kinds = [Layer::Heartbeats, Layer::Entries, Layer::Replies, Layer::Elections];
     if !kinds.into_iter().all(|kind| layers.has(kind)) {
         return layers;
     }
 
     // Without a leader, the timers decide what happens next.
-    if scene.leader.is_some() && !layers.has(Layers::COUNTDOWNS) {
+    if scene.leader.is_some() && !layers.has(Layer::Countdowns) {
         layers = layers.without("timers").unwrap_or(layers);
     }
-    let has_requests = layers.has(Layers::REQUESTS) && !scene.requests.is_empty();
+    let has_requests = layers.has(Layer::Requests) && !scene.requests.is_empty();
     if has_requests || !scene.messages.iter().all(is_routine) {
         layers.without("heartbeats").unwrap_or(layers)
     } else {

@@ -15,7 +15,7 @@ use playground_model::sequence_options::{PictureKind, StopLook};
 use playground_model::{Layer, prose};
 use playground_picture::poster::{RingHeights, WIDTH};
 use playground_picture::sequence::image::{Words, draw_image};
-use playground_picture::sequence::{Subject, comfortable_height, is_numbered_live};
+use playground_picture::sequence::{Heights, Subject, is_numbered_live};
 use playground_picture::svg::{Colors, Element};
 use playground_picture::table_height;
 
@@ -24,9 +24,6 @@ use crate::session::Position;
 
 /// At an example's end, messages that arrive within this time are drawn as delivered, so no arrow ends in midair.
 const LANDING_US: u64 = 25_000;
-
-/// The width of a live diagram: an article's column minus the figure's margins and scrollbar.
-const LIVE_WIDTH: f64 = WIDTH - 18.0;
 
 /// How many of an example's last stops are measured to find its height. Each one costs a replay.
 const MEASURED_STOPS_MAX: usize = 12;
@@ -69,22 +66,26 @@ impl Clip {
         self.draw_sequence(&excerpt, look)
     }
 
-    /// The height of the open example's tallest diagram in an article's column, without its captions.
-    pub fn sequence_height(&mut self, look: &Look) -> Option<f64> {
+    /// The height of the open example's tallest diagram at this width, without its captions.
+    pub fn sequence_height(&mut self, look: &Look, width: f64) -> Option<Heights> {
         let example = self.example.clone()?;
         let plot = example.plot();
         let measured = (0..example.stops.len()).rev().take(MEASURED_STOPS_MAX);
-        let heights = measured.map(|stop| self.height_at_stop(&example, &plot, stop, look));
-        heights.reduce(f64::max)
+        let heights = measured.map(|stop| self.height_at_stop(&example, &plot, stop, look, width));
+        heights.reduce(Heights::max)
     }
 
     /// The height of the picture at one stop, which can show the ring or the logs instead of the diagram.
-    fn height_at_stop(&mut self, example: &Example, plot: &Plot, stop: usize, look: &Look) -> f64 {
+    fn height_at_stop(&mut self, example: &Example, plot: &Plot, stop: usize, look: &Look, width: f64) -> Heights {
+        let fixed = |height| Heights {
+            tight: height,
+            comfortable: height,
+        };
         let stop_look = example.sequence.looks.get(stop);
         match stop_look.map(|look| look.picture).unwrap_or_default() {
-            PictureKind::Ring => return RingHeights::of(example.cast.servers).wide,
+            PictureKind::Ring => return fixed(RingHeights::of(example.cast.servers).wide),
             // The extra row leaves room for the legend.
-            PictureKind::Logs => return table_height(example.cast.servers + 1),
+            PictureKind::Logs => return fixed(table_height(example.cast.servers + 1)),
             PictureKind::Sequence => {}
         }
 
@@ -99,7 +100,7 @@ impl Clip {
             layers: look.layers,
             locale: self.locale,
         };
-        comfortable_height(&subject, LIVE_WIDTH)
+        Heights::of(&subject, width)
     }
 
     /// Draws what led to the moment on screen.
