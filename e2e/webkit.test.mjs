@@ -8,11 +8,14 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync } from "node:fs";
+import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 
 import { pageFolder } from "./machine.mjs";
 import { serve } from "./server.mjs";
+import { COLUMNS, faultsOf, SCRIPTS } from "./tests/live-images.mjs";
+import { imageOf } from "./tests/posters.mjs";
 import { timersIn } from "./tests/timers.mjs";
 
 const LIBRARIES = "/usr/lib";
@@ -291,6 +294,56 @@ test("in WebKit an element opens an example at a step", async () => {
   await waitInPage(({ shadowRoot }) =>
     shadowRoot.querySelector(".example, .caption > .now")?.textContent.includes("Two votes each"),
   );
+});
+
+/** Shows an article of this width whose `a.raft.svg` is the given image. */
+async function openArticle(context, { body, svg, width, hash = "" }) {
+  const script = `<script type="module" src="http://127.0.0.1:${server.address().port}/raft-playground.js"></script>`;
+  const article = `<!doctype html>${script}<style>img { max-width: 100% }</style><body style="width: ${width}px">`;
+  const site = createServer(({ url }, response) => {
+    const [type, content] = url.endsWith(".svg") ? ["image/svg+xml", svg] : ["text/html", article + body];
+    response.writeHead(200, { "content-type": type }).end(content);
+  });
+  context.after(() => site.close().closeAllConnections());
+  await once(site.listen(0, "127.0.0.1"), "listening");
+  await callDriver("POST", `/session/${session}/url`, { url: `http://127.0.0.1:${site.address().port}/${hash}` });
+  await waitInPage((playground) => playground?.matches(":defined"));
+}
+
+const IMAGE = '<img src="a.raft.svg">';
+
+for (const [kind, script] of Object.entries(SCRIPTS)) {
+  for (const width of COLUMNS) {
+    test(`in WebKit a ${kind} shows what its image does at ${width} pixels`, async (context) => {
+      const svg = imageOf(script);
+      await openArticle(context, { body: IMAGE, svg, width });
+      let faults;
+      await retryUntil(async () => (faults = await runInPage(faultsOf, svg)).length === 0).catch(() => {});
+      assert.deepEqual(faults, []);
+      assert.ok(svg.includes(`height="${await runInPage((playground) => playground.offsetHeight)}"`));
+    });
+  }
+}
+
+test("in WebKit a poster that the page has scaled down reserves its full height", async (context) => {
+  const svg = imageOf(SCRIPTS.ring);
+  await openArticle(context, { body: `<raft-playground nodes="3">${IMAGE}</raft-playground>`, svg, width: 358 });
+  await waitInPage((playground, svg) => svg.includes(`width="680" height="${playground.offsetHeight}"`), svg);
+});
+
+test("in WebKit a figure that grows keeps an anchor and a restored position", async (context) => {
+  const body = `${IMAGE}<p>${IMAGE}</p><p id="place" style="margin: 3000px 0">Here</p>End`;
+  await openArticle(context, { body, svg: imageOf(SCRIPTS.ring), width: 358, hash: "#place" });
+  const isPlaceAt = (_, top) =>
+    document.querySelectorAll(".raft-figure").length === 2 &&
+    Math.abs(document.querySelector("#place").getBoundingClientRect().top - top) < 4;
+  await waitInPage(isPlaceAt, 0);
+  await runInPage(() => {
+    history.replaceState(null, "", "/");
+    scrollBy(0, -200);
+  });
+  await callDriver("POST", `/session/${session}/refresh`, {});
+  await waitInPage(isPlaceAt, 200);
 });
 
 test("in WebKit a clip is a GIF that loads as an image", async () => {

@@ -60,11 +60,11 @@ async function checkHomeLoadsOnlyEntryScript(page, home) {
 
 /** Follows the link to the figure, and holds back the program's download to observe the page before and after it. */
 async function checkFigureReplacesImage(page, { link, figure, caption }) {
-  // The image is shown while the program loads.
+  // While the program loads, the figure has its room and shows a copy of the image.
   const release = await holdRequests(page, "**/*.wasm");
   await Promise.all([page.waitForRequest("**/*.wasm"), link.click()]);
   await page.evaluate(() => document.fonts.ready);
-  const image = page.getByRole("img", { name: "infra4 joins as a learner" });
+  const image = page.getByRole("figure", { name: "infra4 joins as a learner" }).locator("img");
   const paragraphBoxes = () =>
     Promise.all(["Before", "After"].map((word) => page.locator("p", { hasText: `${word} the figure.` }).boundingBox()));
   const initialBoxes = await paragraphBoxes();

@@ -11,7 +11,7 @@ import { optimize } from "svgo";
 import { script as LEARNER } from "../manual.mjs";
 import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";
-import { SCRIPTS } from "./live-images.mjs";
+import { COLUMNS, faultsOf, SCRIPTS } from "./live-images.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { imageOf } from "./posters.mjs";
 
@@ -31,14 +31,13 @@ const IMAGE = '<img src="a.raft.svg" alt="A learner">';
 const GAP = '<div style="height: 3000px"></div>';
 // As a precision for `toBeCloseTo`, this allows a difference of 10^0.3 / 2, or about one pixel.
 const WITHIN_A_PIXEL = -0.3;
-// Likewise, about 1.6 pixels.
-const HEIGHT_PRECISION = -0.5;
+const PHONE = { width: 390, height: 664 };
 
 /**
  * Opens an article whose `a.raft.svg` is the script's image. `body` is HTML, or a function from the image's SVG to
  * HTML. `html` holds attributes for the root element.
  */
-async function openArticle(page, body, { script = LEARNER, svg = imageOf(script), html = "" } = {}) {
+async function openArticle(page, body, { script = LEARNER, svg = imageOf(script), html = "", hash = "" } = {}) {
   await page.route("**/*.raft*.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body: svg }));
   const head =
     `<!doctype html><html lang="en" ${html}><meta charset="utf-8">` +
@@ -46,7 +45,7 @@ async function openArticle(page, body, { script = LEARNER, svg = imageOf(script)
   const article = typeof body === "string" ? body : body(svg);
   const content = `${head}<script src="raft-playground.js"></script><body style="max-width: 760px">${article}`;
   await page.route("**/docs.html", (route) => route.fulfill({ contentType: "text/html", body: content }));
-  await page.goto("docs.html");
+  await page.goto(`docs.html${hash}`);
   return new Playground(page.locator("raft-playground").first());
 }
 
@@ -55,32 +54,86 @@ const waitTwoFrames = (page) =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
 const topOf = (locator) => locator.evaluate((element) => element.getBoundingClientRect().top);
 
-// The figure is 680 x 394 pixels. It is scaled down to a column of 624, and has its own layout on a phone.
-for (const { name, width, heightAfterClick, enlargeButtons } of [
-  { name: "a laptop", width: 1280, heightAfterClick: 394, enlargeButtons: 0 },
-  { name: "a narrower column @firefox", width: 640, heightAfterClick: (394 * 624) / 680, enlargeButtons: 0 },
-  { name: "a phone", width: 390, heightAfterClick: 484, enlargeButtons: 1 },
-]) {
-  test(`text in view stays where it is when an image comes alive: ${name}`, async ({ page }) => {
-    await page.setViewportSize({ width, height: 900 });
-    const release = await holdRequests(page, "**/*.wasm");
-    const figure = await openArticle(page, `<p>${IMAGE}</p><p id="below">Below</p>`);
-    const before = await topOf(page.locator("#below"));
-    release();
-    await expect(caption(figure)).toBeVisible();
-    await expect(caption(figure)).toContainText("infra4 has the log");
-    await expect(page.getByRole("button", { name: t("loading.enlarge") })).toHaveCount(enlargeButtons);
-    await expect(page.getByAltText("A learner")).toBeHidden();
-    expect(await topOf(page.locator("#below"))).toBeCloseTo(before, WITHIN_A_PIXEL);
+for (const [kind, script] of Object.entries(SCRIPTS)) {
+  for (const width of COLUMNS) {
+    test(`a ${kind} takes its room once and shows what its image does at ${width} pixels @firefox`, async ({
+      page,
+    }) => {
+      const svg = imageOf(script);
+      const release = await holdRequests(page, "**/*.wasm");
+      const figure = await openArticle(page, `<p style="width: ${width}px">${IMAGE}</p>`, { svg });
+      const box = page.locator(".raft-figure");
+      const reserved = await box.boundingBox();
+      if (width === 680) expect(svg).toContain(`width="680" height="${Math.round(reserved.height)}"`);
 
-    await figure.shape(2).click();
-    await expect.poll(async () => (await figure.snapshot()).servers[1].role).toBe("crashed");
-    // Once used, the figure has full-size text and no room to spare.
-    await expect
-      .poll(() => page.locator(".raft-figure").boundingBox())
-      .toMatchObject({ height: expect.closeTo(heightAfterClick, HEIGHT_PRECISION) });
+      release();
+      await expect.poll(() => figure.host.evaluate(faultsOf, svg)).toEqual([]);
+      expect(await figure.host.boundingBox()).toEqual(reserved);
+      await figure
+        .shape(1)
+        .or(figure.button(t("sequence.crash", "S1")))
+        .last()
+        .click();
+      await expect(figure.host.locator(".headline")).toBeVisible();
+      expect(await figure.host.boundingBox()).toEqual(reserved);
+    });
+  }
+}
+
+for (const style of ["overflow-anchor: auto", "overflow-anchor: none", "scroll-behavior: smooth"]) {
+  test(`figures that grow keep an anchor and a restored position with ${style} @firefox`, async ({ page, watch }) => {
+    // Leaving a page cancels its downloads.
+    watch.expects(/abort/i);
+    await page.setViewportSize(PHONE);
+    const body = `${GAP}<p>${IMAGE}</p><p>${IMAGE}</p>${GAP}<p id="place">Here</p>${GAP}`;
+    await openArticle(page, body, { html: `style="${style}"`, hash: "#place" });
+    const expectPlaceAt = async (top) => {
+      await expect(page.locator(".raft-figure")).toHaveCount(2);
+      // Each figure's height can add a rounding error.
+      await expect.poll(async () => Math.abs((await topOf(page.locator("#place"))) - top)).toBeLessThan(4);
+    };
+    await expectPlaceAt(0);
+
+    await page.goto("docs.html");
+    await expect(page.locator(".raft-figure")).toHaveCount(2);
+    await page.locator("#place").evaluate(({ offsetTop }) => scrollTo({ top: offsetTop - 200, behavior: "instant" }));
+    await page.reload();
+    await expectPlaceAt(200);
   });
 }
+
+test("a sequence’s buttons cover none of it at the edge of the screen", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  const figure = await openArticle(page, `<p style="margin-top: 500px">${IMAGE}</p>`, { script: SCRIPTS.sequence });
+  await expect(caption(figure)).toBeVisible();
+  await expect(figure.host.locator(".figure-row")).not.toBeInViewport();
+});
+
+test("on a phone, a strip and an image from an older release are live without a tap", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  const released = readFileSync(new URL("../package/released/f585d304.svg", import.meta.url), "base64");
+  await openArticle(page, `${IMAGE}<img src="data:image/svg+xml;base64,${released}">`, { script: STRIP });
+  await expect(page.locator(".caption > .now:visible")).toHaveCount(2);
+});
+
+test("an image that links to its own file comes alive, and a click stays in the figure", async ({ page }) => {
+  const figure = await openArticle(page, `<a href="a.raft.svg">${IMAGE}</a>`);
+  await figure.shape(2).click();
+  await expect.poll(async () => (await figure.snapshot()).servers[1].role).toBe("crashed");
+  await expect(page.getByRole("link")).toHaveCount(0);
+});
+
+test("an image that stays static says why", async ({ page, watch }) => {
+  watch.expects(/cannot bring/);
+  const warnings = [];
+  page.on("console", (line) => warnings.push(line.text()));
+  await openArticle(page, `<a href="#">${IMAGE}</a><img src="b.raft.svg" width="100">`);
+  await expect.poll(() => warnings.toSorted().join()).toMatch(/a\.raft.*inside <a>.*b\.raft.*200 pixels/);
+  await expect(page.locator("raft-playground")).toHaveCount(0);
+
+  await openArticle(page, IMAGE, { svg: '<svg xmlns="http://www.w3.org/2000/svg"/>' });
+  await expect.poll(() => warnings.join()).toContain("carries no script");
+});
 
 test("a strip stays until the reader asks for its steps", async ({ page }) => {
   const figure = await openArticle(page, `<p>${IMAGE}</p><p id="below">Below</p>`, { script: STRIP });
@@ -97,11 +150,11 @@ test("a figure takes its image’s place under a site’s own rules, and hides w
   const rules =
     "p > img:only-child { display: block; margin: 24px auto } " +
     "img + em { display: block; margin: 20px } .row { display: flex }";
-  const release = await holdRequests(page, "**/*.wasm");
   await openArticle(
     page,
     `<style>${rules}</style><p>${IMAGE}</p><p>${IMAGE}<em>A caption</em></p>` +
-      `<div class="row">${IMAGE}${IMAGE}</div><p id="below">Below</p>`,
+      `<div class="row">${IMAGE}${IMAGE}</div>`,
+    { html: 'data-has-hydrated="false"' },
   );
   const measureBoxes = (selector) =>
     page
@@ -109,10 +162,10 @@ test("a figure takes its image’s place under a site’s own rules, and hides w
       .evaluateAll((all) =>
         all.map((box) => ["x", "y", "width"].map((side) => Math.round(box.getBoundingClientRect()[side]))),
       );
-  const before = await measureBoxes('[alt="A learner"], #below');
-  release();
-  await expect(page.locator(".raft-figure[data-fit]")).toHaveCount(4);
-  expect(await measureBoxes(".raft-figure, #below")).toEqual(before);
+  const before = await measureBoxes('[alt="A learner"]');
+  await page.evaluate(() => (document.documentElement.dataset.hasHydrated = "true"));
+  await expect(page.locator(".raft-figure")).toHaveCount(4);
+  expect(await measureBoxes(".raft-figure")).toEqual(before);
 
   await page
     .getByAltText("A learner")
@@ -131,12 +184,12 @@ test("a figure takes its image’s place under a site’s own rules, and hides w
 });
 
 test("only images that carry a script come alive, once they are near", async ({ page, watch }) => {
-  // These stay images: one has no script, one is inside a link, and one is too small.
-  const others = `<img src="icon.svg" width="300"><a href="#">${IMAGE}</a><img src="a.raft.svg" width="100">`;
+  const others = '<img src="icon.svg" width="300">';
   const inlined = (svg) => `<img src="data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}">`;
   await openArticle(page, (svg) => `${others}${GAP}<p id="far"><img src="a.raft-61d0.svg">${inlined(svg)}</p>`);
 
   // While the other two are far below the viewport, nothing but the entry script is loaded.
+  await expect(page.locator(".raft-figure")).toHaveCount(2);
   await waitTwoFrames(page);
   expect(watch.requests.filter((address) => /\.(js|wasm)$/.test(address))).toEqual([
     expect.stringMatching(/raft-playground\.js$/),

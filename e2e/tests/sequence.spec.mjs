@@ -255,13 +255,14 @@ isolated("an image tells the whole story, and keeps its size when it comes alive
   await page.goto("host.html");
   const image = page.getByAltText("One write");
   const below = page.locator("#below");
-  const before = await image.boundingBox();
+  const before = await page.locator(".raft-figure img").boundingBox();
   const belowBefore = await below.boundingBox();
 
   // Let the program load, so that a live figure replaces the image.
   release();
   const figure = new Playground(page.locator("raft-playground"));
   await expect(image).toBeHidden();
+  await figure.ready();
   for (const text of [t("sequence.write", "x=1"), t("sequence.written", "x=1")]) {
     await expectInView(figure, row(figure, text));
   }

@@ -86,7 +86,7 @@ export class ScriptImage {
     const [svg, alternative] = drawn;
     // A diagram of the whole story comes alive at its end.
     const source = { script: this.#script, step: step === "strip" && isSequence ? steps : step, lang: this.#lang };
-    return { svg: withSource(svg, source), alternative, step: source.step };
+    return { svg: withSource(svg, source, this.#figure.narrowHeight()), alternative, step: source.step };
   }
 
   free() {

@@ -9,6 +9,15 @@
  * @property {string} lang
  */
 
+/**
+ * In pixels. A length that the file does not give is 0.
+ * @typedef {object} Size
+ * @property {number} width
+ * @property {number} height
+ * @property {number} narrowHeight The live figure's height on a phone. Older images don't have it.
+ * @property {boolean} isResponsive Whether the image has a layout for phones, which it shows if only its width shrinks.
+ */
+
 const VERSION = 1;
 const ATTRIBUTE = /\sdata-raft-playground=(["'])([^]*?)\1/;
 const METADATA = /<metadata\s[^>]*\bid=["']raft-playground["'][^>]*>([^<]*)</;
@@ -18,13 +27,14 @@ const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
 /**
  * @param {string} svg
  * @param {Source} source
+ * @param {number} narrowHeight See `Size`.
  */
-export function withSource(svg, source) {
+export function withSource(svg, source, narrowHeight) {
   // JSON's own escapes also cover what XML cannot hold.
   const escaped = (/** @type {string} */ letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
   const json = JSON.stringify({ version: VERSION, ...source }).replace(/[<>&'\ufffe\uffff]|[^\S ]| (?= )/g, escaped);
   return svg
-    .replace(">", () => ` data-raft-playground='${json}'>`)
+    .replace(">", () => ` data-narrow-height="${narrowHeight}" data-raft-playground='${json}'>`)
     .replace(/<\/svg>$/, (end) => `<metadata id="raft-playground">${json}</metadata>${end}\n`);
 }
 
@@ -45,4 +55,22 @@ export function sourceIn(svg) {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Reads an image's size from its file. In WebKit, an SVG image's `naturalWidth` is the width at which it is displayed.
+ * @param {string} svg
+ * @returns {Size}
+ */
+export function sizeIn(svg) {
+  const root = /<svg\s[^>]*/.exec(svg)?.[0] ?? "";
+  const attribute = (/** @type {string} */ name) => new RegExp(`\\s${name}=["']([^"']*)`).exec(root)?.[1];
+  // An optimizer may have removed either the view box or the dimensions.
+  const viewBox = attribute("viewBox")?.split(/[\s,]+/);
+  return {
+    width: parseFloat(viewBox?.[2] ?? attribute("width") ?? "0"),
+    height: parseFloat(viewBox?.[3] ?? attribute("height") ?? "0"),
+    narrowHeight: Number(attribute("data-narrow-height") ?? 0),
+    isResponsive: Boolean(viewBox) && /class=["']narrow["']/.test(svg),
+  };
 }

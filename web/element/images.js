@@ -1,21 +1,20 @@
-// Finds the SVG images that carry a scenario, and replaces each with a live figure when the reader scrolls near it.
-// This includes images that a single-page site adds later. The page's own nodes are never changed or moved, because a
-// framework may own them.
+// Finds the SVG images that carry a scenario, and replaces each with a figure. This includes images that a single-page
+// site adds later. The page's own nodes are never changed or moved, because a framework may own them.
 //
-// A MutationObserver finds the images whose URL could be a figure's, and an IntersectionObserver reports when one is
-// within a screen's height of the viewport. Only then is its file searched for a scenario.
+// A MutationObserver finds the images whose URL could be a figure's. Their files are read at once, so that the page's
+// height is settled before the reader scrolls. An IntersectionObserver retries a failure when the reader comes near.
 
 import { waitForHydration } from "./hydration.js";
-import { sourceIn } from "./image-file.js";
+import { sizeIn, sourceIn } from "./image-file.js";
 import { percentDecode } from "./link-parser.js";
-import { LiveImage } from "./live-image.js";
+import { LiveImage, waitUntilLoaded, waitUntilShown } from "./live-image.js";
+import { watchReadingPosition } from "./reading-position.js";
 
 // A figure's file is named like `a.raft.svg`. Site generators may inline it as a `data:` URL, or rename it, as in
 // `a.raft.D3jb.svg`, `a.raft-61d0.svg` and `a.raft1.svg`.
 const FIGURE_ADDRESS = /^data:image\/svg\+xml|^(?!data:).*\.raft[^/]*\.svg\b/i;
 // An image inside one of these stays an image, because a click on it already has a meaning.
-const INTERACTIVE =
-  "a[href], button, summary, [contenteditable]:not([contenteditable=false]), raft-playground, .raft-figure";
+const INTERACTIVE = "a[href], button, summary, [contenteditable]:not([contenteditable=false])";
 // A narrower image is a thumbnail.
 const WIDTH_PX_MIN = 200;
 
@@ -24,9 +23,12 @@ const WIDTH_PX_MIN = 200;
  * @type {Set<LiveImage>}
  */
 const figures = new Set();
+/** The console messages so far, which a retry does not repeat. */
+const warnings = new Set();
 
 export function watchImages() {
   if (!globalThis.document) return;
+  watchReadingPosition();
   const nearbyObserver = new IntersectionObserver(replaceNearbyImages, { rootMargin: "100% 0px" });
   const changes = new MutationObserver((records) => followChanges(records, nearbyObserver));
   changes.observe(document, { childList: true, subtree: true, attributeFilter: ["src"] });
@@ -46,7 +48,9 @@ function replaceNearbyImages(entries) {
  * @param {IntersectionObserver} nearbyObserver
  */
 function followChanges(records, nearbyObserver) {
-  for (const figure of [...figures].filter(({ isOutdated }) => isOutdated)) {
+  for (const figure of [...figures].filter(
+    ({ isOutdated, image, holder }) => isOutdated || holderOf(image) !== holder,
+  )) {
     removeFigure(figure);
     watchImage(figure.image, nearbyObserver);
   }
@@ -63,9 +67,11 @@ function followChanges(records, nearbyObserver) {
 
 /** @type {(image: HTMLImageElement, nearbyObserver: IntersectionObserver) => void} */
 function watchImage(image, nearbyObserver) {
-  // Observing an image anew reports whether it is near now.
   nearbyObserver.unobserve(image);
-  if (image.isConnected && FIGURE_ADDRESS.test(image.src)) nearbyObserver.observe(image);
+  const isPoster = image.closest("raft-playground, .raft-figure");
+  if (!image.isConnected || isPoster || !FIGURE_ADDRESS.test(image.src)) return;
+  nearbyObserver.observe(image);
+  replaceWithFigure(image);
 }
 
 /**
@@ -83,29 +89,47 @@ function imagesIn(node) {
  */
 async function replaceWithFigure(image) {
   const holder = holderOf(image);
-  const hasFigure = [...figures].some((figure) => figure.holder === holder);
-  if (hasFigure || image.closest(INTERACTIVE)) return;
-  // Replacing a holder that also contains text would hide that text.
-  if (holder.textContent?.trim()) return;
+  if ([...figures].some((figure) => figure.holder === holder)) return;
 
   // A site that restores a saved copy of its page has also copied an earlier figure.
   if (holder.previousElementSibling?.matches(".raft-figure")) holder.previousElementSibling.remove();
   const figure = new LiveImage(image, holder);
   figures.add(figure);
   try {
-    await waitUntilLoaded(image);
-    // An image that failed to load has no natural width.
-    const isUsable = image.naturalWidth > 0 && image.width >= WIDTH_PX_MIN;
-    const source = isUsable ? sourceIn(await fetchText(image.src)) : undefined;
+    // A lazy image that states its size need not load first.
+    if (!image.matches("[loading=lazy][width][height]")) await waitUntilLoaded(image);
+    const svg = await fetchText(image.src);
+    const source = sourceIn(svg);
+    if (!source) {
+      // Most inlined images are not meant to be figures. A figure that has been removed gets no warning.
+      if (image.src.startsWith("data:")) removeFigure(figure);
+      throw new Error("It carries no script that this version can read. An optimizer may have removed the script.");
+    }
     // A framework must adopt its server-rendered markup before any node is added to it.
-    if (source) await waitForHydration(holder);
-    // `followChanges` may have removed the figure during any of these waits.
-    if (source && figures.has(figure)) await figure.start(source);
-    else removeFigure(figure);
+    await waitForHydration(holder);
+    await waitUntilShown(image);
+    checkReplaceable(image, holder);
+    await figure.start(source, sizeIn(svg));
   } catch (reason) {
-    if (figures.has(figure)) console.warn(`<raft-playground> cannot bring ${image.src.slice(0, 200)} to life:`, reason);
+    const warning = `<raft-playground> cannot bring ${image.src.slice(0, 200)} to life. ${reason}`;
+    // `followChanges` may have removed the figure during any of these waits.
+    if (figures.has(figure) && !warnings.has(warning)) {
+      warnings.add(warning);
+      console.warn(warning);
+    }
     removeFigure(figure);
   }
+}
+
+/**
+ * Throws the reason why an image must stay as it is, if there is one.
+ * @type {(image: HTMLImageElement, holder: Element) => void}
+ */
+function checkReplaceable(image, holder) {
+  const control = (linkToItself(image)?.parentElement ?? image).closest(INTERACTIVE);
+  if (control) throw new Error(`It is inside <${control.localName}>, where a click already has a meaning.`);
+  if (holder.textContent?.trim()) throw new Error(`Its <${holder.localName}> has text, which the figure would hide.`);
+  if (image.width < WIDTH_PX_MIN) throw new Error(`It is less than ${WIDTH_PX_MIN} pixels wide.`);
 }
 
 /** @param {LiveImage} figure */
@@ -119,14 +143,16 @@ function removeFigure(figure) {
  * @param {HTMLImageElement} image
  * @returns {Element}
  */
-const holderOf = (image) => image.closest("label") ?? image.closest("picture") ?? image;
+const holderOf = (image) => linkToItself(image) ?? image.closest("label") ?? image.closest("picture") ?? image;
 
-/** @param {HTMLImageElement} image */
-async function waitUntilLoaded(image) {
-  if (image.complete) return;
-  await new Promise((done) =>
-    ["load", "error"].forEach((event) => image.addEventListener(event, done, { once: true })),
-  );
+/**
+ * The link from an image to its own file, which lightboxes and Sphinx add. A site may keep that file in two folders.
+ * @param {HTMLImageElement} image
+ */
+function linkToItself(image) {
+  const fileName = (/** @type {string} */ address) => address.split(/[?#]/)[0].split("/").pop();
+  const link = image.closest("a");
+  return link && fileName(link.href) === fileName(image.src) ? link : undefined;
 }
 
 /** @param {string} address */
@@ -135,7 +161,9 @@ async function fetchText(address) {
   const [, mediaType, data] = /^data:([^,]*),(.*)/s.exec(address) ?? [];
   if (mediaType) return decodeDataUrl(mediaType, data);
 
-  const response = await fetch(address);
+  const response = await fetch(address).catch((reason) => {
+    throw new Error(`Its file cannot be read (${reason}). A file on another site needs CORS.`);
+  });
   if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
   return response.text();
 }

@@ -1,25 +1,21 @@
-// Replaces one image by a live figure, which keeps the image's box until the reader uses it. Changing a height any
-// earlier, even out of view, would make anchors miss and reloads lose their place.
+// Replaces one image with a live figure of the same width.
 //
-// The image is an SVG file that carries its scenario. It shows either one step, or all steps as a "strip" of stills.
-// The live figure is a <raft-playground> in a box, whose `data-fit` tells `live-image.css` how to show it:
+// An image shrinks with its column, but a figure keeps its text legible, so in a narrow column it is taller. It takes
+// that room at once, from the sizes in the image's file, and shows a copy of the image until the element has started.
 //
-// - none: the figure is still starting, out of sight.
-// - `scaled`: the figure is laid out at the image's own width, and scaled as the page has scaled the image. Where that
-//   is too small to use, a button offers to enlarge it.
-// - `narrow`: the reader has used a figure that was too small, so it has its layout for phones.
-// - `strip`: the box shows a copy of the strip, with a button that offers to step through it.
+// The figure is a <raft-playground> in a box. Only `#fit` changes the box's height, so that the reader's place can be
+// kept. A "strip", an image of all steps, stays until the reader asks to step through it, if it is legible.
 
 import loadingTexts from "texts:loading";
 
-import { COLUMN_WIDTH } from "./built.js";
 import rules from "./live-image.css";
+import { keepingPosition } from "./reading-position.js";
 import { wordsOf } from "./words.js";
 
-// Below this width, a figure in use gets its narrow layout instead of smaller text.
-const SCALED_WIDTH_MIN = 0.85 * COLUMN_WIDTH;
-// A narrow ring has its logs above and below the servers, and would leave out the author's notes at the image's height.
-const NARROW_RING_EXTRA = 90;
+// A narrower figure has the phone's layout; see `height.css`.
+const WIDE_WIDTH_MIN = 520;
+// The room that a phone adds to an older image, which does not say how much it needs.
+const NARROW_EXTRA = 120;
 
 /** @type {CSSStyleSheet | undefined} */
 let sheet;
@@ -28,18 +24,16 @@ export class LiveImage {
   #originalSrc;
   #box = Object.assign(document.createElement("span"), { className: "raft-figure" });
   #element = /** @type {import("./element.js").RaftPlayground} */ (document.createElement("raft-playground"));
-  #button = Object.assign(document.createElement("button"), { type: "button" });
-  /**
-   * A copy of the image, while a strip waits for the reader.
-   * @type {HTMLImageElement | undefined}
-   */
-  #strip;
-  /** Whether the reader has clicked the figure or pressed a key in it. From then on, its height may change. */
-  #isUsed = false;
-  /** The pending animation frame for `#fit`, or 0. */
+  #copy = Object.assign(new Image(), { alt: "" });
+  /** @type {import("./image-file.js").Size} */
+  #size = { width: 0, height: 0, narrowHeight: 0, isResponsive: false };
+  #isStrip = false;
+  #isPlaced = false;
+  #isRemoved = false;
+  /** The pending animation frame for `#refit`, or 0. */
   #fitRequest = 0;
-  // `#fit` waits for the next frame, because resizing a box inside its own observer is reported as an error.
-  #resizeObserver = new ResizeObserver(() => (this.#fitRequest ||= requestAnimationFrame(() => this.#fit())));
+  // `#refit` waits for the next frame, because resizing a box inside its own observer is reported as an error.
+  #resizeObserver = new ResizeObserver(() => (this.#fitRequest ||= requestAnimationFrame(() => this.#refit())));
 
   /**
    * @param {HTMLImageElement} image
@@ -53,46 +47,43 @@ export class LiveImage {
 
   /** Whether the page has removed, moved or changed the image. */
   get isOutdated() {
-    const isApart = Boolean(this.#box.dataset.fit) && this.holder.previousElementSibling !== this.#box;
+    const isApart = this.#isPlaced && this.holder.previousElementSibling !== this.#box;
     return isApart || !this.image.isConnected || this.image.src !== this.#originalSrc;
   }
 
-  /**
-   * Starts the figure out of sight, and shows it once it has drawn the image's step. Rejects if it cannot.
-   * @param {import("./image-file.js").Source} source
-   */
-  async start(source) {
-    const box = this.#box;
-    const element = this.#element;
-    adoptRules();
-    this.#fillBox(source);
-    // A sibling would already change the image's look under a rule such as `img:only-child`.
-    document.body.append(box);
-
-    await this.#waitUntilOpen();
-
-    const words = wordsOf(element.snapshot().lang, loadingTexts);
-    this.#button.textContent = words(this.#strip ? "step_through" : "enlarge");
-    // The reader may have closed the tab or the section that has the image.
-    await waitUntilShown(this.image);
-    if (box.isConnected) this.#show();
+  get #isNarrow() {
+    return this.#box.offsetWidth < WIDE_WIDTH_MIN;
   }
 
-  /** Waits until the element is ready. Throws its first error if it could not open the scenario. */
-  async #waitUntilOpen() {
-    const box = this.#box;
-    const element = this.#element;
-    let problem = "";
-    // The element is still hidden, so keep its errors from the page's listeners.
-    const onError = (/** @type {Event} */ event) => {
-      event.stopPropagation();
-      problem ||= /** @type {CustomEvent} */ (event).detail.message;
-    };
+  /**
+   * Takes the image's place. Resolves once the reader has come near and the figure is live, or rejects if it cannot be.
+   * @param {import("./image-file.js").Source} source
+   * @param {import("./image-file.js").Size} size
+   */
+  async start(source, size) {
+    this.#size = size;
+    this.#isStrip = source.step === "strip";
+    this.#fillBox(source);
+    await waitUntilLoaded(this.#copy);
+    // The reader may have closed the tab or the section that has the image.
+    await waitUntilShown(this.image);
+    if (this.#isRemoved) return;
 
-    box.addEventListener("raft-error", onError);
-    await element.ready;
-    box.removeEventListener("raft-error", onError);
-    if (!element.snapshot().example) throw new Error(problem);
+    keepingPosition(this.image, () => this.#place());
+    await this.#waitUntilOpen();
+    if (this.#isStrip && this.#isNarrow) this.#copy.remove();
+    else if (this.#isStrip) this.#offerSteps();
+  }
+
+  remove() {
+    this.#isRemoved = true;
+    this.#resizeObserver.disconnect();
+    const restoreImage = () => {
+      this.#box.remove();
+      return this.image;
+    };
+    if (this.#box.offsetWidth && !this.isOutdated) keepingPosition(this.#box, restoreImage);
+    else restoreImage();
   }
 
   /** @param {import("./image-file.js").Source} source */
@@ -104,97 +95,106 @@ export class LiveImage {
     element.setAttribute("scenario", /^[ \t]/.test(script) ? `\n${script}` : script);
     // An element that contains an image waits at step 1 by default. A strip is outside it, so the step must be set.
     if (step !== 1) element.setAttribute("step", step === "strip" ? "1" : String(step));
+    // The image prints, so the element need not download anything in advance.
+    element.setAttribute("loading", "lazy");
     // English is the default rather than the author's choice, so such a figure follows the page.
     const language = lang === "en" ? image.closest("[lang]")?.getAttribute("lang") : lang;
     if (language) element.lang = language;
 
-    const copy = Object.assign(new Image(image.naturalWidth, image.naturalHeight), { src: image.src, alt: "" });
-    if (step === "strip") {
-      this.#strip = copy;
-      box.append(copy);
-    } else {
-      element.append(copy);
-    }
+    const { width, height } = this.#size;
+    Object.assign(this.#copy, { src: image.src, width, height });
+    (this.#isStrip ? box : element).append(this.#copy);
     Object.assign(box, { role: "figure", ariaLabel: image.alt || null });
-    box.append(element, this.#button);
+    box.append(element);
   }
 
-  remove() {
-    this.#box.remove();
-    this.#resizeObserver.disconnect();
-  }
-
-  /** Moves the box into the image's place. */
-  #show() {
+  /** Puts the box in the image's place, and returns it. */
+  #place() {
     const { image } = this;
     const box = this.#box;
-    const element = this.#element;
-    const { width, height } = image.getBoundingClientRect();
-    const layoutWidth = image.offsetWidth;
-    if (element.shadowRoot?.querySelector(".as-figure.has-ring") && !this.#strip) {
-      box.style.setProperty("--narrow-height", `${element.offsetHeight + NARROW_RING_EXTRA}px`);
-    }
-
-    Object.assign(box.style, placementStyles(image));
-    box.style.setProperty("--ratio", `${width} / ${height}`);
-    box.dataset.fit = this.#strip ? "strip" : "scaled";
+    const { offsetWidth, offsetHeight } = image;
+    // The page must not get shorter even for a moment, or it could lose its scroll position.
+    Object.assign(box.style, placementStyles(image, this.#size.width), { height: `${offsetHeight}px` });
     this.holder.before(box);
+    adoptRules();
+    this.#isPlaced = true;
     // The page sizes images in a way that other boxes don't share, as in a flex row.
-    if (Math.abs(box.offsetWidth - layoutWidth) > 1) {
-      Object.assign(box.style, { width: `${layoutWidth}px`, maxWidth: "none", flex: "none" });
+    if (Math.abs(box.offsetWidth - offsetWidth) > 1) {
+      Object.assign(box.style, { width: `${offsetWidth}px`, maxWidth: "none", flex: "none" });
     }
-    this.#fit();
-
-    for (const target of [box, element, image]) this.#resizeObserver.observe(target);
-    // Using the figure can change its layout, so let it handle the click first, while the target is under the pointer.
-    box.addEventListener("click", () => setTimeout(() => this.#onInteraction()), { capture: true, once: true });
-    element.addEventListener("keyup", () => this.#onInteraction(), { capture: true, once: true });
+    for (const target of [box, this.#element, image]) this.#resizeObserver.observe(target);
+    return this.#fit();
   }
 
-  #onInteraction() {
-    const hadFocus = document.activeElement === this.#button;
-    const wasStrip = Boolean(this.#strip);
-
-    this.#isUsed = true;
-    this.#strip?.remove();
-    this.#strip = undefined;
-    this.#fit();
-
-    // The click may have been far down the strip.
-    if (wasStrip) this.#box.scrollIntoView({ block: "nearest", behavior: "instant" });
-    const playground = this.#element.shadowRoot?.querySelector(".playground");
-    if (hadFocus && playground instanceof HTMLElement) playground.focus({ preventScroll: true });
-  }
-
-  /** Chooses the box's `data-fit` and the figure's scale for the box's current size. */
-  #fit() {
+  #refit() {
     const box = this.#box;
     this.#fitRequest = 0;
     // A site may hide one of two images, for example in one theme.
     box.hidden = !this.image.offsetWidth;
-    if (!box.offsetWidth) return;
+    if (box.offsetWidth) keepingPosition(box, () => this.#fit());
+  }
 
-    const width = parseFloat(getComputedStyle(box).width);
-    const liveFit = this.#isUsed && width < SCALED_WIDTH_MIN ? "narrow" : "scaled";
-    box.dataset.fit = this.#strip ? "strip" : liveFit;
+  /** Gives the box the height that the figure needs at its current width, and returns the box. */
+  #fit() {
+    const box = this.#box;
+    const { width, height, narrowHeight, isResponsive } = this.#size;
+    const imageHeight = (height * box.offsetWidth) / width;
+    // A strip's height says nothing about one step's, so the element chooses its own.
+    const [wide, narrow] = this.#isStrip ? [0, 0] : [Math.max(height, imageHeight), height + NARROW_EXTRA];
+    const reserved = this.#isNarrow ? narrowHeight || narrow : wide;
+    box.style.setProperty("--raft-reserved", reserved ? `${reserved}px` : "");
+    box.style.setProperty("--copy-height", isResponsive && this.#isNarrow ? `${height}px` : "auto");
 
-    const height = this.#element.offsetHeight;
-    if (this.#isUsed) box.style.setProperty("--ratio", `${COLUMN_WIDTH} / ${height}`);
-    // The height can limit the scale too, because a puzzle is taller than its image. `offsetHeight` is rounded,
-    // so allow for one more pixel.
-    const scale = Math.min(width / COLUMN_WIDTH, (box.offsetHeight + 1) / height);
-    box.style.setProperty("--scale", String(scale));
+    const showsStrip = this.#isStrip && this.#copy.isConnected && !this.#isNarrow;
+    box.style.height = `${showsStrip ? imageHeight : Math.max(reserved, this.#element.offsetHeight)}px`;
+    return box;
+  }
 
-    const isLargeEnough = scale * COLUMN_WIDTH >= SCALED_WIDTH_MIN;
-    this.#button.hidden = this.#isUsed || (!this.#strip && isLargeEnough);
+  /** Waits until the element is ready. Throws its first error if it could not open the scenario. */
+  async #waitUntilOpen() {
+    const box = this.#box;
+    const element = this.#element;
+    // The page has not asked for this element, so keep its errors from the page's listeners.
+    const silence = (/** @type {Event} */ event) => event.stopPropagation();
+    box.addEventListener("raft-error", silence);
+    // Asking for `ready` first would start the element before the reader is near.
+    const { detail } = /** @type {CustomEvent} */ (await firstEvent(box, ["raft-ready", "raft-error"]));
+    await element.ready;
+    box.removeEventListener("raft-error", silence);
+    if (!element.snapshot().example) throw new Error(detail.message);
+  }
+
+  /** Lets a click on the strip, or on a button above it, replace the strip with the live figure. */
+  #offerSteps() {
+    const textContent = wordsOf(this.#element.snapshot().lang, loadingTexts)("step_through");
+    const button = Object.assign(document.createElement("button"), { type: "button", textContent });
+    const showSteps = () => {
+      const hadFocus = document.activeElement === button;
+      button.remove();
+      this.#copy.remove();
+      // The click may have been far down the strip.
+      this.#fit().scrollIntoView({ block: "nearest", behavior: "instant" });
+      const playground = this.#element.shadowRoot?.querySelector(".playground");
+      if (hadFocus && playground instanceof HTMLElement) playground.focus({ preventScroll: true });
+    };
+    this.#box.append(button);
+    this.#box.addEventListener("click", showSteps, { once: true });
   }
 }
 
+/** @type {(target: EventTarget, names: string[]) => Promise<Event>} */
+const firstEvent = (target, names) =>
+  new Promise((done) => names.forEach((name) => target.addEventListener(name, done, { once: true })));
+
+/** @param {HTMLImageElement} image */
+export async function waitUntilLoaded(image) {
+  if (!image.complete) await firstEvent(image, ["load", "error"]);
+}
+
 function adoptRules() {
-  if (!sheet) {
-    sheet = new CSSStyleSheet();
-    sheet.replaceSync(`.raft-figure { --column-width: ${COLUMN_WIDTH}px } ${rules}`);
-  }
+  sheet ??= new CSSStyleSheet();
+  // WebKit does not always restyle an image that gets a new sibling, but it does when the rules are replaced.
+  sheet.replaceSync(rules);
   if (!document.adoptedStyleSheets.includes(sheet)) {
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   }
@@ -204,7 +204,7 @@ function adoptRules() {
  * Resolves once an element has a size.
  * @param {HTMLElement} element
  */
-async function waitUntilShown(element) {
+export async function waitUntilShown(element) {
   if (element.offsetWidth) return;
   await new Promise((done) => {
     const observer = new ResizeObserver(() => {
@@ -219,8 +219,9 @@ async function waitUntilShown(element) {
 /**
  * The styles that put another box exactly where an image is.
  * @param {HTMLImageElement} image
+ * @param {number} naturalWidth
  */
-function placementStyles(image) {
+function placementStyles(image, naturalWidth) {
   const { display, float, verticalAlign, maxWidth, marginTop, marginRight, marginBottom, marginLeft } =
     getComputedStyle(image);
   const isInline = display.startsWith("inline");
@@ -235,7 +236,7 @@ function placementStyles(image) {
     display: isInline ? "inline-block" : "block",
     float,
     verticalAlign,
-    width: width === "auto" ? `${image.naturalWidth}px` : width,
+    width: width === "auto" ? `${naturalWidth}px` : width,
     maxWidth,
     margin: isCentered
       ? `${marginTop} auto ${marginBottom}`

@@ -150,8 +150,11 @@ export class Shadow {
  */
 function sizeOf(image) {
   const [width, height] = ["width", "height"].map((name) => Number(image.getAttribute(name)));
+  // In WebKit, a displayed SVG image reports its displayed size as its natural one, so ask a copy of the loaded image.
+  const copy = image.naturalWidth && !(width && height) ? Object.assign(new Image(), { src: image.currentSrc }) : image;
+  const { naturalWidth, naturalHeight } = copy.naturalWidth ? copy : image;
   // A missing attribute is 0, and the ratio is `NaN` until the file has loaded. `||` skips both.
-  const ratio = image.naturalHeight / image.naturalWidth;
-  const knownWidth = width || height / ratio || image.naturalWidth || NaN;
+  const ratio = naturalHeight / naturalWidth;
+  const knownWidth = width || height / ratio || naturalWidth || NaN;
   return { width: knownWidth, height: height || knownWidth * ratio };
 }

@@ -60,6 +60,7 @@ export class Figure {
   seek(time: string): void;
   poster(): [svg: string, alternative: string];
   strip(): [svg: string, alternative: string];
+  narrowHeight(): number;
   sheet(): Element | undefined;
   free(): void;
 }

@@ -5,16 +5,17 @@
 //! drawing of the servers. All lengths are in pixels.
 
 use raft_playground::layout::SERVERS_MAX;
-use raft_playground::picture::poster::{BORDER_WIDTH, CAPTION_HEIGHT, INSET, ROW_HEIGHT, RingHeights};
+use raft_playground::picture::poster::{
+    BORDER_WIDTH, CAPTION_HEIGHT, INSET, INVITATION_HEIGHT, ROW_HEIGHT, RingHeights,
+};
 use raft_playground::picture::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, table_height};
 use raft_playground::session::Config;
 
 /// A narrower figure has the phone's layout. The style sheets repeat this width, because a container query cannot use a
 /// custom property.
 const WIDE_WIDTH_MIN: f64 = 520.0;
-/// On a phone, the caption needs another line, and the invitation to click a server goes above the buttons.
+/// On a phone, the caption needs another line.
 const CAPTION_LINE: f64 = 21.0;
-const INVITATION_HEIGHT: f64 = 30.0;
 
 /// The height of the ring and the side panel in a wide column. Puzzles use this layout.
 const STAGE_HEIGHT_MAX: f64 = 490.0;

@@ -32,6 +32,8 @@ pub const WIDTH: f64 = 680.0;
 /// The text width on a large and on a small phone.
 const PHONE_WIDTH_MAX: f64 = 400.0;
 const PHONE_WIDTH_MIN: f64 = 320.0;
+/// The width of a live sequence diagram on a small phone.
+pub const PHONE_DIAGRAM_WIDTH: f64 = PHONE_WIDTH_MIN;
 const FONT: Font = Font::regular(15.0);
 const SMALL_FONT: Font = Font::regular(13.0);
 /// The space around the picture.
@@ -42,6 +44,8 @@ const MARGIN: f64 = 15.0;
 pub const CAPTION_HEIGHT: f64 = 48.0;
 /// The height of the bottom row, which holds the title or the buttons.
 pub const ROW_HEIGHT: f64 = 46.0;
+/// On a phone, the invitation to click a server can take a line above the buttons.
+pub const INVITATION_HEIGHT: f64 = 30.0;
 /// A caption can be a multiple-choice question. On a phone, each choice can need a line of this height.
 const CHOICE_HEIGHT: f64 = 32.0;
 /// The space above and below a caption's text.
@@ -132,6 +136,25 @@ impl Poster {
         ])
     }
 
+    /// The height to reserve for the live figure on a phone. If it is a sequence diagram, `diagram_height` is that
+    /// diagram's height at [`PHONE_DIAGRAM_WIDTH`].
+    pub fn narrow_height(&self, diagram_height: Option<f64>) -> f64 {
+        /// A narrow ring has its logs above and below the servers, and needs this much more for the author's notes.
+        const RING_EXTRA: f64 = 90.0;
+        /// The space below each caption, in a diagram's list of captions.
+        const CAPTION_GAP: f64 = 6.0;
+        let height = match diagram_height {
+            Some(diagram) => {
+                let captions = self.caption_heights_on_phone();
+                let list: f64 = captions.iter().map(|caption| caption + CAPTION_GAP).sum();
+                diagram + 2.0 * (INSET + CAPTION_PADDING) + list.max(CAPTION_HEIGHT) + ROW_HEIGHT
+            }
+            None if self.still.arrangement == Arrangement::LogsOnly => self.height(),
+            None => self.height() + RING_EXTRA,
+        };
+        (height + INVITATION_HEIGHT).ceil()
+    }
+
     /// The alternative text.
     pub fn description(&self) -> String {
         let caption = self.captions.get(self.step);
@@ -163,12 +186,7 @@ impl Poster {
 
     /// Room for the smallest ring with the longest caption, and for the squeezed ring with a question's choices.
     fn height_on_phone(&self, ring: RingHeights) -> f64 {
-        let text_width = PHONE_WIDTH_MIN - 2.0 * MARGIN;
-        let caption_heights: Vec<f64> = self
-            .captions
-            .iter()
-            .map(|caption| Paragraph::live_height(caption, FONT, text_width))
-            .collect();
+        let caption_heights = self.caption_heights_on_phone();
         let mut tallest_question: f64 = 0.0;
         for (caption_height, &choices) in caption_heights.iter().zip(&self.choice_counts) {
             tallest_question = tallest_question.max(caption_height + choices as f64 * CHOICE_HEIGHT);
@@ -178,6 +196,14 @@ impl Poster {
             self.picture_height(ring.narrow_min) + caption_area_height(caption_heights.iter().copied());
         let with_choices = self.picture_height(ring.squeezed) + tallest_question;
         with_longest_caption.max(with_choices)
+    }
+
+    fn caption_heights_on_phone(&self) -> Vec<f64> {
+        let text_width = PHONE_WIDTH_MIN - 2.0 * MARGIN;
+        let captions = self.captions.iter();
+        captions
+            .map(|caption| Paragraph::live_height(caption, FONT, text_width))
+            .collect()
     }
 
     /// The height of everything above the caption.

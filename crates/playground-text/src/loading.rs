@@ -8,7 +8,6 @@ crate::texts! {
     unsupported = "This browser is too old for the Raft Playground, or has WebAssembly turned off. Update it, or open this page in another browser.",
         "当前浏览器版本过低或禁用了 WebAssembly，无法运行 Raft 演练场。请升级浏览器，或换用其他浏览器打开本页。";
     outdated = "The playground has been updated.", "演练场已更新。";
-    enlarge = "Enlarge", "放大";
     step_through = "Step through", "逐步演示";
     try_again = "Try again", "重试";
     reload = "Reload", "重新加载";

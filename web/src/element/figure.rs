@@ -16,6 +16,7 @@ use raft_playground::model::library::Library;
 use raft_playground::model::{Layers, PartSet};
 use raft_playground::palette::Theme;
 use raft_playground::picture::Arrangement;
+use raft_playground::picture::poster::PHONE_DIAGRAM_WIDTH;
 use raft_playground::picture::svg::Element;
 use raft_playground::session::{Action, Session};
 use raft_playground::view::{ImageSetting, ScenarioRun, with_heading};
@@ -172,6 +173,20 @@ impl Figure {
         }
         let poster = self.clip().choose_poster(None, &look);
         vec![self.svg_text(poster.draw_responsive()), poster.description()]
+    }
+
+    /// The height to reserve for the live figure on a phone.
+    #[wasm_bindgen(js_name = narrowHeight)]
+    pub fn narrow_height(&mut self) -> f64 {
+        let look = self.look();
+        let mut clip = self.clip();
+        let diagram = if look.is_sequence {
+            clip.sequence_height(&look, PHONE_DIAGRAM_WIDTH)
+        } else {
+            None
+        };
+        clip.choose_poster(None, &look)
+            .narrow_height(diagram.map(|heights| heights.tight))
     }
 
     /// The current step as an SVG element for printing.
