@@ -1,9 +1,13 @@
 // The scenario editor. `journeys/own-puzzle.spec.mjs` writes a whole puzzle in it.
 
+import { readFileSync } from "node:fs";
+
 import AxeBuilder from "@axe-core/playwright";
 
+import { sourceIn } from "../../web/element/image-file.js";
 import { ANY, t, zh } from "../texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
+import { imageOf } from "./posters.mjs";
 
 const LAPTOP = { width: 1280, height: 800 };
 
@@ -142,6 +146,52 @@ when S1 lost its quorum
   await page.keyboard.insertText("version: 2\n");
   await expect(status).toContainText(t("editor.in_line", 7, t("failures.not_true", ANY)));
   await expect(note).toBeHidden();
+});
+
+test("the figure follows the script, and one click saves the image that the command would draw", async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  const playground = await Playground.open(page, "index.html#figure");
+  const { editor, text, status } = locateEditorParts(playground);
+  const image = editor.locator(".image img");
+  const save = playground.button(t("clip.save_image"));
+  await expect(image).toBeInViewport({ ratio: 1 });
+  await expect(playground.shape(1)).toBeHidden();
+
+  // A mistake leaves the last image in view, but not for saving.
+  await text.press("ControlOrMeta+End");
+  await page.keyboard.insertText("+1 ms: sa");
+  await expect(status).toContainText(t("editor.in_line", 13, ANY));
+  await expect(save).toBeDisabled();
+  await expect(image).toBeVisible();
+  await page.keyboard.insertText("y: The end.");
+  await expect(image).toHaveAttribute("alt", /replicates.*The end/);
+
+  await editor.getByLabel(t("clip.show")).selectOption("logs");
+  await editor.getByLabel(t("clip.steps")).selectOption("step 3");
+  await expect(image).toHaveAttribute("alt", "The end.");
+  const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
+  expect(download.suggestedFilename()).toBe("one-write.raft.svg");
+  const svg = readFileSync(await download.path(), "utf8");
+  expect(sourceIn(svg).script).toContain("show: logs");
+  expect(imageOf(sourceIn(svg).script)).toBe(svg);
+
+  await page.reload();
+  await expect(image).toHaveAttribute("alt", "The end.");
+  await editor.getByRole("button", { name: t("editor.cluster") }).click();
+  await expect(playground.shape(1)).toBeVisible();
+});
+
+test("on a phone, the menu opens a new figure, which gives way to an example", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const playground = await Playground.open(page);
+  const { editor, text } = locateEditorParts(playground);
+  await playground.button(t("controls.menu")).click();
+  await playground.button(t("share.draw_figure")).click();
+  await expect(editor.locator(".image img")).toBeInViewport();
+  await expect(text).toBeInViewport();
+
+  await page.evaluate(() => (location.hash = "example=split-vote&step=1"));
+  await expect(playground.button(t("clip.save_image"))).toBeHidden();
 });
 
 test("the logs of figure 7 are all in view", async ({ page }) => {

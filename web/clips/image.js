@@ -66,7 +66,7 @@ export class ScriptImage {
    * @param {Choice} choice
    */
   draw(choice = {}) {
-    const { steps, stillsMax, isSequence } = this.outline;
+    const { steps, stillsMax, show } = this.outline;
     const request = this.#resolveRequest(choice);
     const { step } = request;
     if (step !== "strip" && !(Number.isInteger(step) && step >= 1 && step <= steps)) {
@@ -85,7 +85,11 @@ export class ScriptImage {
 
     const [svg, alternative] = drawn;
     // A diagram of the whole story comes alive at its end.
-    const source = { script: this.#script, step: step === "strip" && isSequence ? steps : step, lang: this.#lang };
+    const source = {
+      script: this.#script,
+      step: step === "strip" && show === "sequence" ? steps : step,
+      lang: this.#lang,
+    };
     return { svg: withSource(svg, source, this.#figure.narrowHeight()), alternative, step: source.step };
   }
 
@@ -100,14 +104,14 @@ export class ScriptImage {
    * @returns {ImageRequest}
    */
   #resolveRequest({ step, strip }) {
-    const { asked, isSequence } = this.outline;
+    const { asked, show } = this.outline;
     if (strip) return { step: "strip", source: "--strip" };
     if (step !== undefined) return { step: Number(step), source: `--step ${step}` };
     if (asked) {
       const value = asked.step === null ? "strip" : `step ${asked.step}`;
       return { step: asked.step ?? "strip", source: `image: ${value}`, line: asked.line };
     }
-    const saved = isSequence ? "strip" : parseScenarioFile(this.#script).step;
+    const saved = show === "sequence" ? "strip" : parseScenarioFile(this.#script).step;
     const [firstLine] = this.#script.split("\n", 1);
     return { step: saved, source: firstLine, line: 1 };
   }

@@ -49,6 +49,9 @@ export function linkedExample() {
   return id ? parseTarget(id, cleanFragment()) : null;
 }
 
+// Whether the URL opens the editor on a new figure.
+export const linksToNewFigure = () => cleanFragment() === "figure";
+
 // Whether the URL's recording opens with the failure table.
 export function linksToTable() {
   return cleanFragment().split("&").includes("failure-table") || queryOptions().has("failure-table");

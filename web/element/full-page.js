@@ -1,7 +1,7 @@
 // What an element does only if it is the whole page rather than part of an article: it follows the URL, handles all
 // key presses and dropped files, and draws in a worker.
 
-import { linkedExample, linkedRecording, linksToTable, queryOptions } from "./address.js";
+import { linkedExample, linkedRecording, linksToNewFigure, linksToTable, queryOptions } from "./address.js";
 import { attachFileListeners } from "./files.js";
 import { followHistory } from "./history.js";
 import { startWorker } from "./loader.js";
@@ -16,16 +16,19 @@ import { OPEN_DRAFT, openEditor } from "./teaching.js";
 export function attachPageListeners(instance) {
   const { opener } = instance;
   followHistory(instance);
-  addEventListener("hashchange", () => openFragment(opener));
+  addEventListener("hashchange", () => openFragment(instance));
   document.addEventListener("keydown", (event) => forwardKey(instance, event));
   renderInWorker(instance);
-  if (wasEditing()) instance.whenReady(() => openEditor(instance, {}));
+  const isNewFigure = linksToNewFigure();
+  if (isNewFigure || wasEditing()) instance.whenReady(() => openEditor(instance, { isNewFigure }));
   return attachFileListeners(opener, queryOptions().get("trace"));
 }
 
-/** @param {Lifecycle["opener"]} opener */
-function openFragment(opener) {
+/** @param {Lifecycle} instance */
+function openFragment(instance) {
+  const { opener } = instance;
   if (!opener.isInPage()) return;
+  if (linksToNewFigure()) openEditor(instance, { isNewFigure: true });
   const code = linkedRecording();
   const example = linkedExample();
   if (code) opener.openRecording(code, linksToTable());

@@ -32,6 +32,9 @@ export function onNotice(instance, [event, detail]) {
     case "edit":
       openEditor(instance, { example: detail[0], script: detail[1] });
       break;
+    case "new-figure":
+      openEditor(instance, { isNewFigure: true });
+      break;
     case "played":
       editorOf(instance)?.showOutcome(detail);
       break;
@@ -114,6 +117,8 @@ function onChoice(instance, choice) {
   if (instance.isPage) saveChoice(choice);
   if (name === "trace") instance.opener.hasTrace = false;
   if (name === "example") {
+    const [id] = value.split("&");
+    if (id !== instance.opener.example.split("&")[0]) editorOf(instance)?.onExampleChanged(id);
     instance.opener.example = value;
     if (value) instance.onContentSettled();
   }

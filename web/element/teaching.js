@@ -32,11 +32,11 @@ export function editorOf({ mount }) {
 }
 
 /**
- * Opens the editor on an example, on a script, or else on the draft from before a reload.
+ * Opens the editor on an example, on a script, on a figure's template, or else on the draft from before a reload.
  * @param {Lifecycle} instance
- * @param {{ example?: string, script?: string }} what
+ * @param {{ example?: string, script?: string, isNewFigure?: boolean }} what
  */
-export async function openEditor(instance, { example, script }) {
+export async function openEditor(instance, { example, script, isNewFigure }) {
   await withTool(instance, ".editor", async (box, playground) => {
     const [{ Editor }, web, text] = await Promise.all([
       loadScript("editor.js"),
@@ -45,9 +45,10 @@ export async function openEditor(instance, { example, script }) {
     ]);
     const copyHomework = (/** @type {string} */ source) => copyLater(homeworkLink(source));
     const isInFolder = Boolean(box.closest(".in-folder"));
-    const options = { playground, completions: web.completions, copyHomework, isInFolder, storageKey: OPEN_DRAFT };
+    const options = { playground, web, copyHomework, isInFolder, storageKey: OPEN_DRAFT };
     if (!tools.has(box)) tools.set(box, new Editor(box, options));
-    tools.get(box).open(instance.locale.lang, text);
+    if (isNewFigure) tools.get(box).openNewFigure(instance.locale.lang);
+    else tools.get(box).open(instance.locale.lang, text);
   });
 }
 

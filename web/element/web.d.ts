@@ -69,7 +69,7 @@ export interface Outline {
   steps: number;
   /** The most steps that a strip can have. */
   stillsMax: number;
-  isSequence: boolean;
+  show: "ring" | "ring logs" | "logs" | "sequence";
   /** The script's `image:` line. Without a step, it asks for a strip. */
   asked: { line: number; step: number | null } | null;
 }
@@ -223,6 +223,8 @@ export type Notice =
   | ["ignored", string]
   // The user wants to edit an example, or else this script, which reproduces the cluster.
   | ["edit", [example: string, script: string]]
+  // The user wants to draw a new figure.
+  | ["new-figure", null]
   | ["played", DraftOutcome]
   // The draft's line that is being played, or 0.
   | ["line", number]
@@ -238,7 +240,7 @@ export type Notice =
 /** See `Outcome` in `web/src/app/editor.rs`. A line or column of 0 means "all of it". */
 export interface DraftOutcome {
   isPlayable: boolean;
-  isPuzzle: boolean;
+  kind: "example" | "figure" | "puzzle";
   hasSolution: boolean;
   remarks: { line: number; column: number; message: string }[];
   note: string;
@@ -249,6 +251,7 @@ export interface Editor {
   translate(lang: string): void;
   showOutcome(outcome: DraftOutcome): void;
   markLine(line: number): void;
+  onExampleChanged(id: string): void;
 }
 
 /** An attribute that the reader has set on the page, and its value. */

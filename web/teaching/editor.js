@@ -1,4 +1,5 @@
-// The scenario editor: a CodeMirror view with a toolbar above it and a status line below.
+// The scenario editor: a CodeMirror view with a toolbar above it and a status line below. Beside it is either the
+// page's cluster or the draft's figure.
 //
 // The script being edited is a "draft". Every change is stored in the browser. When the user stops typing, the program
 // plays the draft (`web/src/app/editor.rs`) and answers through `showOutcome` and `markLine`. A draft has both its
@@ -21,6 +22,9 @@ import css from "./editor.css";
 import { loadOpenDraft, newDraft, setOpenDraft, storeDraft, storedDrafts, titleOf } from "./editor/drafts.js";
 import exampleEn from "./editor/example.en.raft";
 import exampleZh from "./editor/example.zh.raft";
+import figureEn from "./editor/figure.en.raft";
+import figureZh from "./editor/figure.zh.raft";
+import { FigurePane } from "./editor/figure-pane.js";
 import { scenarioLanguage } from "./editor/language.js";
 import { markPlayedLine, markRemarks, playedLine, rangeOf } from "./editor/marks.js";
 import puzzleEn from "./editor/puzzle.en.raft";
@@ -32,7 +36,7 @@ import { adoptSheet } from "./sheet.js";
 /**
  * @typedef {object} Page
  * @property {import("../element/web.js").Playground} playground
- * @property {typeof import("../element/web.js").completions} completions
+ * @property {typeof import("../element/web.js")} web
  * @property {(source: string) => Promise<boolean>} copyHomework
  * @property {boolean} isInFolder Whether the page is served from the playground's own folder.
  * @property {string} storageKey The key under which the tab stores the open draft.
@@ -43,6 +47,7 @@ const TYPING_PAUSE_MS = 300;
 /** The English and Chinese templates, keyed by the name of their label. */
 const TEMPLATES = new Map([
   ["new_example", { en: exampleEn, zh: exampleZh }],
+  ["new_figure", { en: figureEn, zh: figureZh }],
   ["new_puzzle", { en: puzzleEn, zh: puzzleZh }],
 ]);
 
@@ -68,6 +73,20 @@ export class Editor {
   /** The text that the program is playing, or has played last. */
   #playedText = "";
   #typingTimer = 0;
+  /** The example IDs under which drafts have been played. */
+  #playedIds = new Set();
+  /**
+   * The result of playing the current text; undefined until it is known.
+   * @type {import("../element/web.js").DraftOutcome | undefined}
+   */
+  #outcome;
+  #figurePane;
+  /**
+   * What is beside the script. It is undefined, and the cluster is shown, until the script or the user has chosen.
+   * @type {"figure" | "cluster" | undefined}
+   */
+  #beside;
+  #besideButton = button("", "", () => this.#showBeside(this.#beside === "figure" ? "cluster" : "figure"));
 
   /**
    * @param {HTMLElement} container An empty element inside the playground.
@@ -78,15 +97,22 @@ export class Editor {
     this.#page = page;
     adoptSheet(container, css);
     this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (container.getRootNode()) });
-    container.append(this.#toolbar, this.#view.dom, this.#panel, this.#versionNote, this.#status);
+    this.#figurePane = new FigurePane(page.web, (heading, value) => {
+      const { doc } = this.#view.state;
+      const insert = page.web.withHeading(doc.toString(), heading, value);
+      this.#view.dispatch({ changes: { from: 0, to: doc.length, insert } });
+    });
+    const parts = [this.#toolbar, this.#view.dom, this.#panel, this.#versionNote, this.#status];
+    container.append(html("div", { class: "script-pane" }, ...parts), this.#figurePane.element);
     if (page.isInFolder) keepOffline();
   }
 
   /**
    * @param {string} lang
    * @param {string} [source] The script for what the page shows. If missing, the draft from before a reload opens.
+   * @param {number} [line] The line to show, if the page does not show this script yet.
    */
-  open(lang, source) {
+  open(lang, source, line) {
     const text = source && parseScenarioFile(source).text.replace(/\r\n?/g, "\n");
     // If a draft of this script was left with a mistake in it, resume that draft.
     const draft = text
@@ -97,9 +123,24 @@ export class Editor {
     this.#lang = lang;
     this.#page.playground.showEditor(true);
     this.#loadDraft(draft);
-    this.#playDraft();
+    this.#playDraft(line);
     // The container is visible once the page has been rendered.
     if (source) requestAnimationFrame(() => this.#view.focus());
+  }
+
+  /** @param {string} lang */
+  openNewFigure(lang) {
+    this.#lang = lang;
+    this.#beside = undefined;
+    this.open(lang, this.#isChinese ? figureZh : figureEn, 1);
+  }
+
+  /**
+   * Uncovers the cluster if the user has opened something other than a draft.
+   * @param {string} id
+   */
+  onExampleChanged(id) {
+    if (this.#beside === "figure" && !this.#playedIds.has(id)) this.#showBeside("cluster");
   }
 
   /** @param {string} lang */
@@ -125,7 +166,24 @@ export class Editor {
     markRemarks(this.#view, outcome);
     this.#versionNote.hidden = !outcome.note;
     this.#versionNote.textContent = outcome.note;
+    this.#outcome = outcome;
+    this.#showBeside(this.#beside ?? (outcome.kind === "figure" ? "figure" : undefined));
+  }
+
+  /** @param {"figure" | "cluster" | undefined} beside */
+  #showBeside(beside) {
+    const draft = this.#draft;
+    const outcome = this.#outcome;
+    const showsFigure = beside === "figure";
+    this.#beside = beside;
+    this.#container.toggleAttribute("data-figure", showsFigure);
+    this.#besideButton.textContent = this.#words(showsFigure ? "cluster" : "figure");
+    if (!draft || !outcome) return;
+
     this.#showVerdict(outcome);
+    // Like `render`, the editor saves no image of a script that fails.
+    const details = { title: this.#titleOf(draft), lang: this.#lang, canSave: outcome.remarks.length === 0 };
+    if (showsFigure) this.#figurePane.show(draft.playable, details);
   }
 
   /**
@@ -142,10 +200,10 @@ export class Editor {
       this.#showStatus("bad", remark.message);
     } else if (!this.#isStored) {
       this.#showStatus("bad", words("not_stored"));
-    } else if (outcome.isPuzzle) {
+    } else if (outcome.kind === "puzzle") {
       this.#offerHomework(words(outcome.hasSolution ? "puzzle_works" : "puzzle_unchecked"));
     } else {
-      this.#showStatus("", words("works"));
+      this.#showStatus("", words(this.#beside === "figure" ? "figure_works" : "works"));
     }
   }
 
@@ -179,6 +237,8 @@ export class Editor {
     const words = wordsOf(this.#lang, editorTexts);
     this.#words = words;
     clearTimeout(this.#typingTimer);
+    this.#forgetOutcome();
+    this.#showBeside(draft.id === this.#draft?.id ? this.#beside : undefined);
     this.#draft = draft;
     setOpenDraft(this.#page.storageKey, draft);
 
@@ -201,7 +261,7 @@ export class Editor {
       lineNumbers({ domEventHandlers: { click: (_, { from }) => this.#moveCursor(from) } }),
       lintGutter(),
       history(),
-      scenarioLanguage(this.#page.completions),
+      scenarioLanguage(this.#page.web.completions),
       playedLine,
       // Tab accepts a completion if there is one, and otherwise moves the focus.
       keymap.of([{ key: "Tab", run: acceptCompletion }, ...defaultKeymap, ...historyKeymap]),
@@ -229,7 +289,7 @@ export class Editor {
     });
     const close = button("icon", "✕", () => this.#close());
     close.ariaLabel = close.title = words("close");
-    this.#toolbar.replaceChildren(...openers, save, close);
+    this.#toolbar.replaceChildren(...openers, save, this.#besideButton, close);
     this.#panel.hidden = true;
   }
 
@@ -308,6 +368,7 @@ export class Editor {
   #onUpdate({ docChanged, selectionSet, state, startState, transactions }) {
     if (docChanged && this.#draft) {
       this.#updateDraft({ text: state.doc.toString() });
+      this.#forgetOutcome();
       clearTimeout(this.#typingTimer);
       this.#typingTimer = window.setTimeout(() => this.#playDraft(cursorLine(this.#view.state)), TYPING_PAUSE_MS);
     } else if (selectionSet && state.selection.main.empty && this.#draft?.text === this.#draft?.playable) {
@@ -315,6 +376,11 @@ export class Editor {
       const isClick = transactions.some((transaction) => transaction.isUserEvent("select.pointer"));
       if (isClick || cursorLine(state) !== cursorLine(startState)) this.#page.playground.goToLine(cursorLine(state));
     }
+  }
+
+  #forgetOutcome() {
+    this.#outcome = undefined;
+    this.#figurePane.markOutdated();
   }
 
   /** @param {Partial<Draft>} changes */
@@ -336,6 +402,7 @@ export class Editor {
 
     this.#playedText = text;
     if (id) {
+      this.#playedIds.add(id);
       this.#showStatus("", this.#words("running"));
       this.#page.playground.playDraft(text, id, line);
     } else {

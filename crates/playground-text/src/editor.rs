@@ -1,4 +1,4 @@
-//! The scenario editor, `web/teaching/editor.js`. 
+//! The scenario editor, `web/teaching/editor.js`.
 
 crate::texts! {
     editor;
@@ -9,10 +9,17 @@ crate::texts! {
     open = "New or recent", "新建或打开";
     templates = "Start from a template", "从模板开始";
     new_example = "New example", "新建示例";
+    new_figure = "New figure", "新建插图";
     new_puzzle = "New puzzle", "新建谜题";
     drafts = "Your drafts", "我的草稿";
     untitled = "Untitled", "未命名";
     save = "Save", "保存";
+    figure = "Figure", "插图";
+    all_steps = "All steps", "全部步骤";
+    use_image = "Save the image beside your page, and add this Markdown. To edit the image later, drop it on the playground.",
+        "把图片保存到文档所在的目录，再加上下面这行 Markdown。以后要修改，把图片拖回演练场即可。";
+    figure_works = "The figure updates as you type. Syntax lists what you can write.", "插图会随输入自动更新。可用的写法见“语法”。";
+    cluster = "Live view", "实时画面";
     close = "Close the editor", "关闭编辑器";
     running = "Running…", "正在运行……";
     works = "The script passes. Click a line to jump to when it runs.", "脚本运行无误。点击任意一行，即可跳到那一刻。";

@@ -9,6 +9,7 @@ crate::texts! {
     link_hint = "opens this exact moment", "打开后看到的与现在完全相同";
     link_has_solution = "includes the solution", "含解法，不要发给学生";
     homework_hint = "without the solution or hint", "不含解法和提示";
+    draw_figure = "Draw a figure for your docs", "为文档绘制插图";
     edit = "Edit as a script", "编辑脚本";
     edit_hint = "to write your own example or puzzle", "用来编写自己的示例或谜题";
     for_your_page = "For a web page", "放进网页";

@@ -11,6 +11,7 @@
 use std::rc::Rc;
 
 use playground_text::{Text, examples as words};
+use raft_playground::model::PartSet;
 use raft_playground::model::example::Example;
 use raft_playground::session::Action;
 use raft_playground::view::{PlayedExample, Remark, ScenarioRun, ScriptLines, script_of};
@@ -56,11 +57,33 @@ pub(crate) enum Msg {
 struct Outcome<'a> {
     /// If false, the cluster still shows the last playable draft.
     is_playable: bool,
-    is_puzzle: bool,
+    kind: Kind,
     has_solution: bool,
     remarks: &'a [Remark],
     /// Empty unless the result depends on the behavior of an older release.
     note: String,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+enum Kind {
+    Example,
+    /// The draft asks for an image, or for a picture without the ring.
+    Figure,
+    Puzzle,
+}
+
+impl Kind {
+    fn of(played: &PlayedExample) -> Kind {
+        let show = played.example.presentation.show;
+        if played.example.puzzle().is_some() {
+            Kind::Puzzle
+        } else if played.image.is_some() || show.is_some_and(|show| !show.has(PartSet::RING)) {
+            Kind::Figure
+        } else {
+            Kind::Example
+        }
+    }
 }
 
 impl App {
@@ -139,7 +162,7 @@ impl App {
         let lang = self.ui.locale.lang;
         let outcome = Outcome {
             is_playable: true,
-            is_puzzle: played.example.puzzle().is_some(),
+            kind: Kind::of(&played),
             has_solution: played.example.puzzle().is_some_and(|puzzle| puzzle.has_solution),
             remarks: &played.remarks,
             note: played.note.as_ref().map(|note| note.text(lang)).unwrap_or_default(),
@@ -211,7 +234,7 @@ impl App {
 fn report_unplayable(script: &ElementScript, why: Remark) {
     let outcome = Outcome {
         is_playable: false,
-        is_puzzle: false,
+        kind: Kind::Example,
         has_solution: false,
         remarks: &[why],
         note: String::new(),

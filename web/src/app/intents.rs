@@ -121,6 +121,7 @@ impl App {
                 let is_example = session.shows_example() && session.proof().is_none();
                 self.ask_for_editor(script, is_example);
             }
+            Intent::NewFigure => script.notify("new-figure", &()),
             Intent::ForgetSolved => Solved::forget(),
             Intent::Cancel => self.cancel_job(script),
             Intent::CloseTrace => self.close_trace(ctx),

@@ -46,7 +46,7 @@ pub struct Figure {
 struct Outline {
     steps: usize,
     stills_max: usize,
-    is_sequence: bool,
+    show: &'static str,
     asked: Option<RequestedImage>,
 }
 
@@ -128,7 +128,12 @@ impl Figure {
         to_js(&Outline {
             steps: self.example.as_ref().map_or(0, |example| example.stops.len()),
             stills_max: STILLS_MAX,
-            is_sequence: show.is_some_and(|show| show.has(PartSet::SEQUENCE)),
+            show: match show.map(Arrangement::of) {
+                _ if show.is_some_and(|show| show.has(PartSet::SEQUENCE)) => "sequence",
+                Some(Arrangement::LogsOnly) => "logs",
+                Some(Arrangement::LogsBelow) => "ring logs",
+                _ => "ring",
+            },
             asked: self
                 .image
                 .map(|ImageSetting { line, step }| RequestedImage { line, step }),

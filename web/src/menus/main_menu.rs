@@ -36,6 +36,9 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced
                 <li>{ help::tutorial_link(locale) }</li>
                 { example_item(&tour_name(tour_step), TOUR, tour_step, ui) }
                 { example_item(&practice::solve_a_puzzle(), NEXT_PUZZLE, FIRST_STEP, ui) }
+                if is_full_page {
+                    { item(EVERYWHERE, &share::draw_figure(), None, Some(ui.click(Intent::NewFigure)), ui) }
+                }
             </ul>
             <ul>
                 // Unless the header is narrow, it has its own buttons for these two menus and the language.

@@ -57,6 +57,8 @@ pub(crate) enum Intent {
     EditExample,
     /// Opens the editor on whatever is shown: an example, or else a script that reproduces the cluster.
     EditCluster,
+    /// Opens the editor on a figure's template.
+    NewFigure,
     ForgetSolved,
     /// Cancels the running job.
     Cancel,
