@@ -7,6 +7,7 @@ export const SCRIPTS = {
   ring: `${HEADER}${WRITE}+200 ms: say: Everybody has it.\n  note on S2: up to date\n`,
   table: `${HEADER}show: logs\n${WRITE}+100 ms: write m=8 by c1 to S1\n+200 ms: say: Two writes.\n`,
   sequence: `${HEADER}show: sequence\n${WRITE}when c1 was told k=7: say: Written.\n`,
+  "wide sequence": `${HEADER.replace("3", "5")}show: sequence\n${WRITE}+1 ms: say: Sent.\n+60 ms: say: Written.\n`,
 };
 
 /** The widths of a phone's column and of an article's. */

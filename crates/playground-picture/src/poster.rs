@@ -32,8 +32,8 @@ pub const WIDTH: f64 = 680.0;
 /// The text width on a large and on a small phone.
 const PHONE_WIDTH_MAX: f64 = 400.0;
 const PHONE_WIDTH_MIN: f64 = 320.0;
-/// The width of a live sequence diagram on a small phone.
-pub const PHONE_DIAGRAM_WIDTH: f64 = PHONE_WIDTH_MIN;
+/// The width of a live sequence diagram on a phone.
+pub const PHONE_DIAGRAM_WIDTH: f64 = 340.0;
 const FONT: Font = Font::regular(15.0);
 const SMALL_FONT: Font = Font::regular(13.0);
 /// The space around the picture.

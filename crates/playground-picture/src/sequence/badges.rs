@@ -17,7 +17,7 @@ use playground_model::sequence::{Badge, Change, Stamp, Standing};
 use playground_model::{Actor, Layer, Role};
 use playground_text::{Text, sequence as words};
 
-use super::canvas::{Canvas, Phase, block_width, line_height, text_block, wrap_lines};
+use super::canvas::{Canvas, PITCH_MIN, Phase, block_width, line_height, text_block, wrap_lines};
 use super::{Part, Target};
 use crate::layout::{Font, Rect};
 use crate::palette::{BAD, INK, PANEL, STAGE, Shade, WIRE};
@@ -199,7 +199,7 @@ impl Canvas<'_> {
     /// The widest that a badge's text can be while staying inside the diagram and clear of the neighboring lifelines.
     fn badge_text_width_max(&self, actor: Actor, text: &str) -> f64 {
         const CLEARANCE: f64 = 8.0;
-        let to_neighbor = self.pitch - CLEARANCE;
+        let to_neighbor = self.pitch.max(PITCH_MIN) - CLEARANCE;
         let to_edge = (self.lifeline_x(actor) - self.left).min(self.right - self.lifeline_x(actor));
         // The box can reach almost to the next lifeline on one side. On the other, the diagram's edge may come first.
         let room = (to_neighbor + to_neighbor.min(to_edge)).min(self.right - self.left) - 2.0 * PADDING;

@@ -26,6 +26,8 @@ pub(super) const SMALL_FONT: Font = Font::regular(11.0);
 /// The limits on the *pitch*, which is the distance between neighboring lifelines.
 pub(super) const PITCH_MIN: f64 = 62.0;
 const PITCH_MAX: f64 = 300.0;
+/// The pitch can go down to this if that avoids scrolling, as with five servers and two clients on a phone.
+const SQUEEZED_PITCH: f64 = 47.0;
 /// The room that the two outer lifelines need beside them together: half a badge each.
 const OUTER_ROOM: f64 = 130.0;
 /// The room for the rows' headings, left of the first server's cells.
@@ -87,7 +89,7 @@ pub(super) struct Canvas<'a> {
 }
 
 impl<'a> Canvas<'a> {
-    /// An empty diagram with its lifelines spread across `width`. It gets wider if they do not fit at [`PITCH_MIN`].
+    /// An empty diagram with its lifelines spread across `width`. It gets wider if they do not fit.
     pub(super) fn new(
         subject: Subject<'a>,
         lifelines: Vec<Actor>,
@@ -112,10 +114,15 @@ impl<'a> Canvas<'a> {
         let gap_count = count - 1.0;
         let column_pitch = room / count;
         let spread_pitch = (room - OUTER_ROOM) / gap_count.max(1.0);
-        let pitch = column_pitch.max(spread_pitch).clamp(PITCH_MIN, PITCH_MAX);
+        let pitch_min = if column_pitch >= SQUEEZED_PITCH {
+            SQUEEZED_PITCH
+        } else {
+            PITCH_MIN
+        };
+        let pitch = column_pitch.max(spread_pitch).clamp(pitch_min, PITCH_MAX);
 
         // Center the lifelines between the indent and the right edge.
-        let right = (width - MARGIN).max(left + count * PITCH_MIN);
+        let right = (width - MARGIN).max(left + count * pitch_min);
         let first_x = (left + indent + right - gap_count * pitch) / 2.0;
         Canvas {
             subject,

@@ -43,7 +43,9 @@ impl Canvas<'_> {
 
         // Fit the box around the label. A wide label gets less padding.
         let center = Point::new(self.lifeline_x(actor), HEADS_HEIGHT / 2.0 + 1.0);
-        let box_width = (font.width(&label) + PADDING).clamp(BOX_WIDTH_MIN, name_width_max + PADDING_MIN);
+        let box_width = (font.width(&label) + PADDING)
+            .max(BOX_WIDTH_MIN)
+            .min(name_width_max + PADDING_MIN);
         let area = Rect::around(center, box_width, BOX_HEIGHT);
         let corner_radius = if actor.server().is_some() {
             BOX_HEIGHT / 2.0
@@ -71,7 +73,9 @@ impl Canvas<'_> {
     fn head_width_max(&self) -> f64 {
         let between_neighbors = self.pitch - BOX_GAP;
         let within_left_edge = 2.0 * (self.first_x - self.left);
-        between_neighbors.min(within_left_edge).max(PITCH_MIN - BOX_GAP)
+        between_neighbors
+            .min(within_left_edge)
+            .max(self.pitch.min(PITCH_MIN) - BOX_GAP)
     }
 
     /// The vertical line. A server's line has one segment for each *phase*, a period in which its role, term and pause
