@@ -13,8 +13,8 @@ enum Advice {
     Hint(fn() -> Text),
 }
 
-/// Phrases and their advice. `#` stands for a number, `_` for any word, and `x=1` for any key and value. The first match
-/// wins.
+/// Phrases and their advice. `#` stands for a number, `_` for any word, and `x=1` for any key and value. The first
+/// match wins.
 #[rustfmt::skip]
 const ADVICE: &[(&[&str], Advice)] = &[
     // Instructions.
@@ -70,7 +70,10 @@ const ADVICE: &[(&[&str], Advice)] = &[
     ),
     (&["never led", "was never the leader", "was never leader"], Examples(&["S1 was never elected"])),
     (&["was never down", "never went down"], Examples(&["S1 never crashed"])),
-    (&["led", "was the leader", "was leader", "was not the leader"], Examples(&["S1 was elected", "S1 was never elected"])),
+    (
+        &["led", "was the leader", "was leader", "was not the leader"],
+        Examples(&["S1 was elected", "S1 was never elected"]),
+    ),
     (&["was down", "was not down"], Examples(&["S1 crashed", "S1 never crashed"])),
     (&["has x=1"], Examples(&["S1 has x=1", "S1 does not have x=1"])),
     (&["stops leading", "loses leadership", "lost leadership"], Examples(&["S1 no longer leads"])),

@@ -7,7 +7,7 @@ pub(crate) fn one_of(wordings: &[&str]) -> Text {
     alternatives(wordings.iter().copied().map(grammar::quoted))
 }
 
-/// Like [`one_of`], but sorted and without repeats. A long list merges the wordings that begin alike into one: "is …".
+/// Like [`one_of`], but sorted and without repeats. A long list merges wordings that begin alike: "is …".
 pub(crate) fn one_of_many(mut wordings: Vec<&str>) -> Text {
     const IN_FULL_MAX: usize = 24;
     fn first_word(wording: &str) -> &str {
