@@ -12,7 +12,6 @@
 use playground_model::zones::Quorum;
 use playground_model::{Layer, Layers, Membership, Role, Scene, ServerView, TallyGroup};
 use playground_text::{Text, picture as words};
-use raft_core::Rule;
 
 use super::counters::Counter;
 use super::glyph::Glyph;
@@ -178,8 +177,6 @@ fn describe_voters(scene: &Scene) -> Option<Text> {
         .any(|server| server.membership == Membership::Learner);
     Some(match sizes[..] {
         [(voters, needed)] if !counts_learners && needed == voters / 2 + 1 => words::voters(voters, needed),
-        // Without this rule, an election always needs a plain majority, so the other counts would only fit commits.
-        _ if scene.cluster.off.contains(&Rule::DistinctVotes) => return None,
         [(members, needed)] if counts_learners => words::members_and_quorum(members, needed),
         [(voters, needed)] => words::voters_and_quorum(voters, needed),
         [(old, old_needed), (new, new_needed)] => words::joint_voters(old_needed, old, new_needed, new),
