@@ -251,7 +251,6 @@ isolated("a custom example is shared and saved with its captions", async ({ page
   await expect(guide(other)).toContainText("What about S3?");
 });
 
-
 isolated("the link is shown as text when copying fails", async ({ page }) => {
   await page.addInitScript(() => {
     navigator.clipboard.writeText = () => Promise.reject(new Error("not allowed"));

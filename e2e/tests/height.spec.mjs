@@ -66,4 +66,3 @@ for (const width of [519, 520]) {
     expect(after).toEqual(before);
   });
 }
-
