@@ -87,7 +87,7 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
         _ => entry.map(|entry| entry_view(world, index, entry, EntryState::Unknown)),
     };
 
-    // The headline counts the voters that the leader can reach. An old tally with more ticks would seem to contradict it.
+    // The headline counts the voters that the leader can reach. More ticks would seem to contradict it.
     let mut marks = tally.groups.iter().flat_map(|group| &group.marks);
     let is_outdated =
         marks.any(|mark| mark.state == VoteState::Granted && !can_answer(world, node.id(), NodeId(mark.from)));

@@ -104,7 +104,7 @@ impl Listener {
             | EventKind::Answered { .. }
                 if let Some(cause) = event.cause =>
             {
-                self.recorder.caused_by(cause.0)
+                self.recorder.caused_by(cause.0);
             }
             _ => {}
         }
