@@ -14,6 +14,7 @@ use playground_model::exercise::{Exercise, Puzzle};
 use playground_model::sequence_options::{Note, SequenceOptions};
 use playground_model::{Actor, label};
 use playground_text::{Lang, examples as words};
+use raft_core::Payload;
 use raft_scenario::{Lifeline, LocalizedText, Play, Scenario, ScriptAction};
 use raft_sim::{Command, Moment};
 
@@ -80,8 +81,7 @@ fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lan
     let is_shown_operator_request =
         |(moment, command): &(Moment, Command)| moment.at.0 >= from_us && label::request_to_leader(command).is_some();
     let mut options = sequence_options(scenario).expect("it was checked when the scenario was parsed");
-    // A story with clients is about their requests. An author's `hide:` line replaces this default.
-    options.omissions.no_ops |= scenario.presentation.hide.is_none() && !play.world.clients().is_empty();
+    options.omissions.no_ops |= scenario.presentation.hide.is_none() && are_no_ops_incidental(play);
     SequenceOptions {
         from_us,
         from_step: start.map(|start| start.step),
@@ -90,6 +90,18 @@ fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lan
         notes: play.notes.iter().map(|note| to_note(note, lang)).collect(),
         ..options
     }
+}
+
+/// A story with clients is about their requests. But a no-op that follows a write can be what commits it (§5.4.2).
+fn are_no_ops_incidental(play: &Play) -> bool {
+    let has_later_no_op = play.world.servers().iter().any(|server| {
+        let log = server.log();
+        let are_no_ops = log
+            .iter_from(log.first_index())
+            .map(|(_, entry)| matches!(entry.payload, Payload::NoOp));
+        are_no_ops.skip_while(|&is_no_op| is_no_op).any(|is_no_op| is_no_op)
+    });
+    !play.world.clients().is_empty() && !has_later_no_op
 }
 
 /// The example's stops. There is always at least one.

@@ -188,3 +188,12 @@ fn a_removed_leader_sends_one_last_heartbeat_before_it_steps_down() {
     assert_in_order(&rows[commit..], &["S1 to S2 and S3: heartbeat", "S1: follower"]);
     assert_eq!(rows[commit..].concat().matches("S3: heartbeat").count(), 1, "{rows:#?}");
 }
+
+#[test]
+fn a_no_op_that_commits_a_write_is_drawn_by_default() {
+    let steps = "then: write x=1 by c1 to S1\nwhen S1 has x=1: crash S1\nwhen S2 has x=1: say: It survives.";
+    assert_in_order(
+        &rows_of(&format!("{ELECTED}{steps}")),
+        &["S1: crashes", "OK: has no-op", "commits x=1"],
+    );
+}
