@@ -45,13 +45,13 @@ crate::texts! {
     logged_and_compacted(who: Vec<Text>, write: &str) = "{who} logged {write}, which is now in a snapshot",
         "{who} 日志里的“{write}”已压缩进快照";
     not_logged(who: Vec<Text>, key: &str) = "{who} logged no {key}", "{who} 的日志里没有“{key}”";
-    committed(who: Vec<Text>, index) = "{who} {who|has|have} committed {index}", "{who} 已提交到条目 {index}";
+    committed(who: Vec<Text>, index) = "{who} {who|has|have} committed up to entry {index}", "{who} 已提交到条目 {index}";
     snapshot(who: Vec<Text>, index) = "{who} {who|has|have} a snapshot up to entry {index}", "{who} 有到条目 {index} 为止的快照";
     compacted(who: Vec<Text>, index) = "{who} {who|has|have} compacted the log up to entry {index}",
         "{who} 的日志已压缩到条目 {index}";
     no_snapshot(who: Vec<Text>) = "{who} {who|has|have} no snapshot", "{who} 没有快照";
     value(who: Vec<Text>, key: &str, value: &str) = "{who} {who|has|have} {key}={value}", "{who} 有“{key}={value}”";
-    no_value(who: Vec<Text>, key: &str) = "{who} {who|has|have} no {key}", "{who} 没有“{key}”";
+    no_value(who: Vec<Text>, key: &str) = "{who} {who|has|have} applied no write to {key}", "{who} 的状态机里没有“{key}”";
 
     // Disks and clocks.
     stalled_disk(who: Vec<Text>) = "{who} {who|has|have} a stalled disk", "{who} 的磁盘卡住了";

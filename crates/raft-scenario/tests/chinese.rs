@@ -221,7 +221,7 @@ fn servers_in_the_same_state_share_a_sentence() {
     let failure = Scenario::parse(script).unwrap().play().failures.remove(0);
     assert_eq!(
         failure.situation.text(Lang::Zh),
-        "S1 是任期 1 的 Leader（已暂停），S2 已宕机，S3 跟随 S1（任期 1）；S1 和 S3 没有“x”；S2 已宕机"
+        "S1 是任期 1 的 Leader（已暂停），S2 已宕机，S3 跟随 S1（任期 1）；S1 和 S3 的状态机里没有“x”；S2 已宕机"
     );
 }
 

@@ -150,14 +150,14 @@ fn a_failure_describes_the_subject_of_its_condition() {
         ("S2 leads", roles),
         ("c1 was told x=1", "c1 has no answer yet and is waiting"),
         ("c2 waits", "c2 was last told no y"),
-        ("S1 has x=1", "S1 and S2 have no x; S3 is down"),
+        ("S1 has x=1", "S1 and S2 have applied no write to x; S3 is down"),
         ("S2 logged x=1", "S1 logged x=1; S2 and S3 logged no x"),
         ("S2 has 2 entries", "S1 has 2 entries; S2 and S3 have 1 entry"),
         ("not S1 has entry 1", "S1, S2 and S3 have entry 1 of term 1"),
         ("S2 has log 1 1", "S1 has log 1 1; S2 and S3 have log 1"),
         (
             "S1 has committed 2",
-            "S1 has committed 1; S2 has committed 0; S3 is down",
+            "S1 has committed up to entry 1; S2 has committed up to entry 0; S3 is down",
         ),
         ("S1 voted for S2", "S1, S2 and S3 voted for S1"),
         (
@@ -169,12 +169,12 @@ fn a_failure_describes_the_subject_of_its_condition() {
         ("S2 installed a snapshot", "S1 has log 1 1; S2 and S3 have log 1"),
         (
             "S1 applied x=1 only once",
-            "it has happened 0 times on S1, S2 and S3; S1 and S2 have no x; S3 is down",
+            "it has happened 0 times on S1, S2 and S3; S1 and S2 have applied no write to x; S3 is down",
         ),
         ("S3 is no member", "the members are S1, S2, S3"),
         (
             "S2 leads or S2 has x=1",
-            "S1 leads term 1, S2 follows S1 in term 1, S3 is down; S1 and S2 have no x; S3 is down",
+            "S1 leads term 1, S2 follows S1 in term 1, S3 is down; S1 and S2 have applied no write to x; S3 is down",
         ),
     ] {
         assert_eq!(situation(expected), described, "{expected}");
