@@ -266,11 +266,18 @@ test("an image and a list of copied files from release f585d304 are still read",
   assert.equal(exists("site/old.js"), false);
 });
 
-test("the README shows a current figure, and its script", () => {
+test("the README and the gallery show current figures, and their scripts", () => {
   const { status, stderr } = runCli("render", repoPath("docs"), "--check");
   assert.equal(status, 0, `${stderr}Run: node dist/cli.mjs render docs`);
   const [readme, source] = ["README.md", "docs/figures/minority.raft"].map((name) =>
     readFileSync(repoPath(name), "utf8"),
   );
   assert.ok(readme.includes(source));
+
+  const gallery = readFileSync(repoPath("docs/gallery.md"), "utf8");
+  const figures = [...gallery.matchAll(/\((gallery\/.+\.raft)\.svg\)\n\n```text\n([^`]+)```/g)];
+  assert.equal(figures.length, gallery.match(/^## /gm).length);
+  for (const [, path, shown] of figures) {
+    assert.equal(shown, readFileSync(repoPath(`docs/${path}`), "utf8").replace(/^ *(标题|说):.*\n/gm, ""));
+  }
 });
