@@ -62,19 +62,19 @@ test("the cluster follows the script under a strict policy, and the editor loads
   await text.press("ControlOrMeta+End");
   await page.keyboard.type("+5 ms: rest");
   await expect(editor.getByRole("option", { name: "restart" })).toBeVisible();
-  await expect(status).toContainText(t("editor.in_line", 13, ANY));
+  await expect(status).toContainText(t("editor.in_line", 12, ANY));
   expect(await roleOf(playground, 1), "the last good cluster stays").toBe("crashed");
 
   await page.keyboard.press("Enter");
   await page.keyboard.type(" S1; expect S1 leads");
-  await expect(status).toContainText(t("editor.in_line", 13, t("failures.not_true", ANY)));
+  await expect(status).toContainText(t("editor.in_line", 12, t("failures.not_true", ANY)));
   // A policy without `img-src data:` would block marks that are images.
   await expect(editor.locator(".cm-lintRange-warning").first()).toHaveCSS("text-decoration-style", "wavy");
   await expect(editor.locator(".cm-lint-marker")).toHaveCSS("content", "normal");
   expect(await roleOf(playground, 1)).toBe("follower");
 
   await playground.button(t("controls.other_language")).click();
-  await expect(status).toContainText(zh("editor.in_line", 13, zh("failures.not_true", ANY)));
+  await expect(status).toContainText(zh("editor.in_line", 12, zh("failures.not_true", ANY)));
   await text.press("Tab");
   await expect(status.getByRole("button"), "Tab leaves the text").toBeFocused();
 });
@@ -160,7 +160,7 @@ test("the figure follows the script, and one click saves the image that the comm
   // A mistake leaves the last image in view, but not for saving.
   await text.press("ControlOrMeta+End");
   await page.keyboard.insertText("+1 ms: sa");
-  await expect(status).toContainText(t("editor.in_line", 13, ANY));
+  await expect(status).toContainText(t("editor.in_line", 12, ANY));
   await expect(save).toBeDisabled();
   await expect(image).toBeVisible();
   await page.keyboard.insertText("y: The end.");
@@ -178,7 +178,13 @@ test("the figure follows the script, and one click saves the image that the comm
   await page.reload();
   await expect(image).toHaveAttribute("alt", "The end.");
   await editor.getByRole("button", { name: t("editor.cluster") }).click();
+  await playground.button(t("controls.ring")).click();
   await expect(playground.shape(1)).toBeVisible();
+
+  await editor.locator(".tools button").first().click();
+  await editor.getByRole("button", { name: "Losing a zone" }).click();
+  await expect(image).toHaveAttribute("alt", /other two zones/);
+  await expect(image).toBeVisible();
 });
 
 test("on a phone, the menu opens a new figure, which gives way to an example", async ({ page }) => {

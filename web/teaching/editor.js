@@ -22,9 +22,8 @@ import css from "./editor.css";
 import { loadOpenDraft, newDraft, setOpenDraft, storeDraft, storedDrafts, titleOf } from "./editor/drafts.js";
 import exampleEn from "./editor/example.en.raft";
 import exampleZh from "./editor/example.zh.raft";
-import figureEn from "./editor/figure.en.raft";
-import figureZh from "./editor/figure.zh.raft";
 import { FigurePane } from "./editor/figure-pane.js";
+import { galleryScripts } from "./editor/gallery.js";
 import { scenarioLanguage } from "./editor/language.js";
 import { markPlayedLine, markRemarks, playedLine, rangeOf } from "./editor/marks.js";
 import puzzleEn from "./editor/puzzle.en.raft";
@@ -47,7 +46,6 @@ const TYPING_PAUSE_MS = 300;
 /** The English and Chinese templates, keyed by the name of their label. */
 const TEMPLATES = new Map([
   ["new_example", { en: exampleEn, zh: exampleZh }],
-  ["new_figure", { en: figureEn, zh: figureZh }],
   ["new_puzzle", { en: puzzleEn, zh: puzzleZh }],
 ]);
 
@@ -132,7 +130,7 @@ export class Editor {
   openNewFigure(lang) {
     this.#lang = lang;
     this.#beside = undefined;
-    this.open(lang, this.#isChinese ? figureZh : figureEn, 1);
+    this.open(lang, galleryScripts(this.#isChinese)[0], 1);
   }
 
   /**
@@ -316,7 +314,7 @@ export class Editor {
     return [html("p", { class: "hint" }, this.#words("syntax_intro")), ...cheatSheet(this.#view, this.#lang)];
   }
 
-  /** The templates and the stored drafts. */
+  /** The templates, the stored drafts and the gallery. */
   #draftMenu() {
     /** @type {Node[]} */
     const items = [html("h3", {}, this.#words("templates"))];
@@ -328,6 +326,12 @@ export class Editor {
     const drafts = storedDrafts();
     if (drafts.length > 0) items.push(html("h3", {}, this.#words("drafts")));
     for (const draft of drafts) items.push(this.#menuItem(this.#titleOf(draft), draft));
+
+    items.push(html("h3", {}, this.#words("new_figure")));
+    for (const script of galleryScripts(this.#isChinese)) {
+      const draft = newDraft(script);
+      items.push(this.#menuItem(this.#titleOf(draft), draft));
+    }
     return items;
   }
 
