@@ -64,6 +64,8 @@ export class Shadow {
     const { width, height } = poster ? sizeOf(poster) : { width: NaN, height: NaN };
     const isLoading = poster?.complete === false;
     this.#sizedBox.classList.toggle("with-poster", isLoading || height > 0);
+    // A figure that replaces an image has extra room on a phone. Any other poster has only its own height.
+    this.#sizedBox.classList.toggle("tight", Boolean(poster) && !this.#root.host.closest(".raft-figure"));
     const heightInColumn = height * Math.min(1, COLUMN_WIDTH / width);
     this.#sizedBox.style.setProperty("--poster", `${heightInColumn || 0}px`);
   }
