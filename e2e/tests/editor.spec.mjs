@@ -62,19 +62,19 @@ test("the cluster follows the script under a strict policy, and the editor loads
   await text.press("ControlOrMeta+End");
   await page.keyboard.type("+5 ms: rest");
   await expect(editor.getByRole("option", { name: "restart" })).toBeVisible();
-  await expect(status).toContainText(t("editor.in_line", 12, ANY));
+  await expect(status).toContainText(t("editor.in_line", 13, ANY));
   expect(await roleOf(playground, 1), "the last good cluster stays").toBe("crashed");
 
   await page.keyboard.press("Enter");
   await page.keyboard.type(" S1; expect S1 leads");
-  await expect(status).toContainText(t("editor.in_line", 12, t("failures.not_true", ANY)));
+  await expect(status).toContainText(t("editor.in_line", 13, t("failures.not_true", ANY)));
   // A policy without `img-src data:` would block marks that are images.
   await expect(editor.locator(".cm-lintRange-warning").first()).toHaveCSS("text-decoration-style", "wavy");
   await expect(editor.locator(".cm-lint-marker")).toHaveCSS("content", "normal");
   expect(await roleOf(playground, 1)).toBe("follower");
 
   await playground.button(t("controls.other_language")).click();
-  await expect(status).toContainText(zh("editor.in_line", 12, zh("failures.not_true", ANY)));
+  await expect(status).toContainText(zh("editor.in_line", 13, zh("failures.not_true", ANY)));
   await text.press("Tab");
   await expect(status.getByRole("button"), "Tab leaves the text").toBeFocused();
 });
@@ -208,7 +208,6 @@ test("the logs of figure 7 are all in view", async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto("about:blank");
     const { host } = await Playground.open(page, "index.html#example=figure-7&step=2");
-    if (width < 600) await host.getByRole("tab", { name: t("controls.logs") }).click();
     const entries = host.locator(".logs tbody tr").nth(4).locator(".entry");
     await expect(entries).toHaveText(["1", "1", "1", "4", "4", "5", "5", "6", "6", "6", "7", "7"], {
       useInnerText: true,

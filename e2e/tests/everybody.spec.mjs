@@ -68,8 +68,7 @@ test("the focus stays nearby when the focused button disappears", async ({ page 
   await expect(playground.host.locator(".transport")).toBeFocused();
 
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  await playground.host.locator("button.tour").press("Enter");
-  await expect(playground.host.locator(".example")).toBeFocused();
+  await playground.fromMenu(t("examples.take_the_tour"));
   await playground.host.locator(".example .close").press("Enter");
   await expect(playground.host.locator(".first-steps")).toBeFocused();
 });

@@ -93,7 +93,7 @@ testWithSlowRenders(
     await playground.host.evaluate(({ shadowRoot }) => {
       const scroller = shadowRoot.querySelector(".logs .scroller");
       const changes = new MutationObserver(() => scroller.dispatchEvent(new Event("scroll")));
-      changes.observe(scroller, { childList: true, subtree: true });
+      changes.observe(scroller, { childList: true, characterData: true, subtree: true });
     });
     await playground.call("seek", 4_000_000);
     await expect(playground.clock()).toHaveText(t("controls.seconds", 4_000_000));
@@ -112,7 +112,7 @@ testWithSlowRenders("scrolling back mid-render does not jump to the end @firefox
       scroller.scrollLeft = 0;
       changes.disconnect();
     });
-    changes.observe(scroller, { childList: true, subtree: true });
+    changes.observe(scroller, { childList: true, characterData: true, subtree: true });
   });
   await playground.call("seek", 4_600_000);
   await expect(playground.clock()).toHaveText(t("controls.seconds", 4_600_000));
@@ -248,7 +248,7 @@ test("both sides of a partition accept writes, and divergent entries are highlig
   await expect(entry).toHaveClass(/\buncommitted\b/);
   await expect(entry).toHaveClass(/\bdiffers\b/);
   await expect(entry).toHaveAttribute("aria-label", containing(t("logs.differs")));
-  await expect(playground.row(oldLeader).locator(".pair.differs")).toContainText(t("logs.value_differs"));
+  await expect(playground.row(oldLeader).locator(".pair.differs"), "its state only lags").toHaveCount(0);
 
   const label = await entry.locator("b").innerText();
   await entry.click();
