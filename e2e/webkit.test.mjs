@@ -169,8 +169,10 @@ after(async () => {
 
 /** Shows a page, and waits until its first playground is ready. */
 async function openPage(address) {
+  // The previous page has a playground too, and must not be mistaken for the new one.
+  await runInPage(() => void (globalThis.isPrevious = true));
   await callDriver("POST", `/session/${session}/url`, { url: `http://127.0.0.1:${server.address().port}/${address}` });
-  await waitInPage((playground) => playground?.matches(":defined"));
+  await waitInPage((playground) => !globalThis.isPrevious && playground?.matches(":defined"));
   await runInPage((playground) => void playground.ready.then(() => (globalThis.isReady = true)));
   await waitInPage(() => globalThis.isReady);
 

@@ -132,7 +132,8 @@ async function takeTour(visitor, stop) {
   await visitor.button(t("cluster.partition")).click();
   await stop("the partitions");
   await visitor.item(t("cluster.leader_in_minority", ANY)).click();
-  await visitor.writeButton().click();
+  // Write itself would race with the majority's election.
+  await visitor.button(t("controls.write_to", ANY)).click();
   await reach(7, "Two leaders, in different terms!");
   await visitor.writeButton().click();
   await visitor.button(t("cluster.heal")).click();
