@@ -2,7 +2,7 @@
 // loading fails, it must show an error.
 //
 // Most tests take a screenshot of a figure that has loaded undisturbed, and then expect the same pixels from a visit on
-// which something is late. A "poster" is the image inside the element, which is shown until the figure is live.
+// which something is late.
 
 import { holdRequests } from "../network.mjs";
 import { ANY, t } from "../texts.mjs";

@@ -1,7 +1,6 @@
 // Figures in other people's documentation: their layout, a reader's click, posters, printing and the code from Share.
 //
-// A figure is an embedded playground that steps through a script's captions. Its "poster" is an image inside the
-// element, which is shown until the figure is live. `render` draws a script's poster and returns its tag.
+// `render` draws a script's poster and returns its tag.
 
 import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";

@@ -2,7 +2,7 @@
 // the Share menu and reopened.
 //
 // The image is an SVG file that carries its scenario script. It "comes alive" when `raft-playground.js` finds it and
-// puts a running element in its place. A "strip" is an image of all steps, as numbered stills.
+// puts a running element in its place.
 
 import { readFileSync } from "node:fs";
 

@@ -1,8 +1,6 @@
 // The dialog that previews and saves a clip, a strip or a figure. This file is loaded on first use.
 //
-// A clip is a stretch of a history as an animated GIF, and a strip is the same as one image of numbered stills. A
-// figure is an image or a piece of HTML that embeds the playground in another page; `figure.js` has its content. The
-// program's `Clip` object draws the pictures as SVG. It lives in WebAssembly memory, so it must be freed.
+// The program's `Clip` object draws the pictures as SVG. It lives in WebAssembly memory, so it must be freed.
 
 import clipTexts from "texts:clip";
 

@@ -1,4 +1,4 @@
-// The form in the export dialog. A "clip" is an animated GIF, and a "strip" is a still picture of the same events.
+// The form in the export dialog.
 //
 // Two sliders choose the first and the last moment, from the moments that the program offers. Radio buttons and
 // checkboxes choose how the picture looks. The inputs hold the user's choices, and `options()` reads them.

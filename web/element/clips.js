@@ -1,7 +1,6 @@
 // Loads the code for clips and strips (`web/clips/`) when it is first used, and connects it to the program.
 //
-// A clip is a stretch of history as an animated GIF, and a strip is the same as numbered stills. Their dialog also
-// makes figures, which embed the playground in another page.
+// The dialog for clips and strips also makes figures.
 //
 // `opener.example` names the open example and its position, as in `split-vote&step=2`. It is empty if none is open.
 

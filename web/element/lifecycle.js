@@ -319,7 +319,7 @@ export class Lifecycle {
 
     this.#stage = "placing";
     if (!this.detachedState) this.opener.goToStart();
-    // A poster is the author's image of the figure. It stays until the program has confirmed its next render.
+    // The poster stays until the program has confirmed its next render.
     if (this.shadow.poster) this.playground?.confirmRender();
     else this.becomeReady();
   }

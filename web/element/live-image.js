@@ -4,7 +4,7 @@
 // that room at once, from the sizes in the image's file, and shows a copy of the image until the element has started.
 //
 // The figure is a <raft-playground> in a box. Only `#fit` changes the box's height, so that the reader's place can be
-// kept. A "strip", an image of all steps, stays until the reader asks to step through it, if it is legible.
+// kept. A strip stays until the reader asks to step through it, if it is legible.
 
 import loadingTexts from "texts:loading";
 

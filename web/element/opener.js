@@ -1,8 +1,7 @@
 // Opens an element's content: an example, a scenario, a recording or a trace.
 //
-// An example is built in or packed into a link, a scenario is the text of a `.raft` script, a recording is a history's
-// code (`v1.…`), and a trace is another implementation's event log. The request comes from the element's attributes
-// (`openInitialContent` and `reset`), or from a link or a file of the reader's.
+// The request comes from the element's attributes (`openInitialContent` and `reset`), or from a link or a file of the
+// reader's.
 //
 // Opening takes two steps. This class fetches or unpacks the content and hands it to the playground. The playground
 // later reports the outcome in a notice, for which `notices.js` calls `onSettled` or `abandon`. Requests can overlap,

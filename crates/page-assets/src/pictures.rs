@@ -223,7 +223,7 @@ mod tests {
         }
     }
 
-    /// A layer is one kind of detail in a figure, such as timers. The tutorial must introduce them gradually.
+    /// The tutorial must introduce them gradually.
     #[test]
     fn no_section_adds_more_than_two_layers() {
         for (file, _, html) in PAGES {

@@ -1,7 +1,6 @@
 //! Everything that the user can do, as plain data for the session to handle.
 //!
-//! The *cursor* is the moment of the history that is on screen. An *example* is a recorded history with captions, and a
-//! *stop* is a moment at which it pauses for one. The *first steps* are four tasks suggested to a new user.
+//! The *first steps* are four tasks suggested to a new user.
 //!
 //! A change in the past starts a new *branch* of the history. A *trace* is another implementation's event log, which
 //! can only be watched. The *failure table* has a row for each outage that a cluster with zones is tested against.

@@ -1,5 +1,5 @@
 //! An example's *cast*: every server, client and symbol that appears in it at some time. The picture makes room for all
-//! of them from the start, so that nothing moves while the example plays. A *stop* is a moment with a caption.
+//! of them from the start, so that nothing moves while the example plays.
 
 use serde::{Deserialize, Serialize};
 

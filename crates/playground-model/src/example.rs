@@ -1,8 +1,8 @@
 //! Examples: recorded histories with captions. The build generates them from the scenarios in `raft-scenario`, one file
 //! per language.
 //!
-//! Playback pauses at a [`Stop`] for each caption. The page and its links call a stop a *step* and count from 1,
-//! whereas [`Stop::step`] counts the steps of the simulation.
+//! Playback pauses at a [`Stop`] for each caption. Its index counts from 0, and its `stop_number` from 1. The page and
+//! its links call that number a step.
 
 use std::rc::Rc;
 

@@ -2,8 +2,6 @@
 //!
 //! A [`Scene`] is plain data, built from a session or a trace. Its larger parts are behind `Rc`s, and a part that has
 //! not changed is shared with the previous scene, so that scenes are cheap to clone and to compare.
-//!
-//! An *example* is a recorded history with captions, and a *stop* is the moment at which one of them appears.
 
 mod equality;
 

@@ -1,8 +1,5 @@
 //! The options that a scenario's author can set for its sequence diagram, and their parsers.
 //!
-//! The diagram has a *lifeline* (a column) for each server, each client and the operator, and an arrow for each
-//! message. A *step* is a position in the simulation, and a *stop* is a point at which playback shows a caption.
-//!
 //! A *label* renames a lifeline or a kind of message. It has three forms:
 //!
 //! | label                                 | the arrow says                                      |

@@ -1,10 +1,7 @@
 //! Prepares a scene for the ring: removes the marks that an author has hidden, and adds the author's notes.
 //!
-//! A layer is one kind of mark, such as timers or heartbeats. Hiding works on a copy of the scene: a hidden message is
-//! left out, and a server's hidden field gets the value for which nothing is drawn.
-//!
-//! The *ring* is the picture of the servers. A server's *title* names its role, and a *tally* beside the title shows
-//! progress toward a majority: a candidate's votes, or the copies of a leader's entry.
+//! Hiding works on a copy of the scene: a hidden message is left out, and a server's hidden field gets the value for
+//! which nothing is drawn.
 
 use std::rc::Rc;
 

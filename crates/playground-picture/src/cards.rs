@@ -1,5 +1,4 @@
-//! Draws the text on a server's *card*, the block of rows beside the server's shape. The layout has already placed
-//! the rows, and this module fills three of them:
+//! Draws the text on a server's card. The layout has already placed the rows, and this module fills three of them:
 //!
 //! ```text
 //! name    frankfurt-1          only if the name is too long for the shape
@@ -7,8 +6,7 @@
 //! note    2 votes              the author's note, or else what the server is doing
 //! ```
 //!
-//! The *tally* is a row of dots (*pips*) that counts votes or replicas toward a majority. A card can also have a
-//! *tray*, a row with the end of the log, which is drawn elsewhere. Small pictures have less detail, down to
+//! The tally's dots are called *pips*. The card's tray is drawn elsewhere. Small pictures have less detail, down to
 //! [`Detail::Mini`], whose cards have neither a tally nor a note.
 //!
 //! [`Picture::title`] returns the parts that rarely change, and [`Picture::draw_cards`] draws the rest.

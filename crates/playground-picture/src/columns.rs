@@ -1,8 +1,8 @@
 //! Chooses which log indexes the ring shows, and how wide each one's column is.
 //!
-//! Each server has a *tray*, a box with room for a few log entries. All trays share the same [`Columns`], so that the
-//! logs can be compared. Columns are added from the end of the longest log backward, until a tray is full. A *slot* is
-//! one column of one tray, and a [`Chip`] is the box in which an entry is drawn.
+//! All trays share the same [`Columns`], so that the logs can be compared. Columns are added from the end of the
+//! longest log backward, until a tray is full. A *slot* is one column of one tray, and a [`Chip`] is the box in which
+//! an entry is drawn.
 
 use playground_model::{EntryView, LogTail, Scene, TAIL_ENTRIES};
 use playground_text::logs;

@@ -3,8 +3,8 @@
 //! An effect's look depends on its *progress*, which runs from 0 to 1 in simulated time. It is fully visible at 0,
 //! because examples and single steps pause at exactly that moment, and it fades out at the end.
 //!
-//! Most effects are drawn at a server's *tray*, the box beside the server that shows the end of its log. A tray has a
-//! *slot* for each log index in [`Columns`]. The words that go with an effect are in `notes`.
+//! Most effects are drawn at a server's tray. A tray has a *slot* for each log index in [`Columns`]. The words that go
+//! with an effect are in `notes`.
 
 use playground_model::{Effect, EffectKind, EntryState, EntryView, Layer, Layers, MessageView, Role, Scene};
 

@@ -202,8 +202,7 @@ impl Key {
         glyph
     }
 
-    /// The signs for a *tally*, which counts votes or copies with one dot (a *pip*) per server and a bar at the
-    /// majority. Only the long wording explains each kind of pip.
+    /// The signs for a tally. Only the long wording explains each kind of pip.
     fn tally_signs(&self, wording: Wording, font: Font) -> Vec<Glyph> {
         let pip = |state| Glyph::Pip {
             state,

@@ -13,7 +13,6 @@
 //! - A *tally* is a row of dots that counts votes or copies toward a majority.
 //! - A *flight* is a message on its way, and a *wall* separates the sides of a partition.
 //! - The *key* is the legend below the ring.
-//! - An example's *cast* lists everything that will appear in it, so that the layout can reserve room from the start.
 
 #![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]

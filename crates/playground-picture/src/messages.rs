@@ -7,8 +7,7 @@
 //! During playback, messages may overlap. A paused picture has to be readable, so `spacing` slides its messages along
 //! their routes to separate them. If that is not enough, one kind of message after another is reduced to signs.
 //!
-//! Routes also depend on the [`Barriers`]: a *wall* is the line between the sides of a partition, and a *barrier* is
-//! the short bar on a single cut link.
+//! Routes also depend on the [`Barriers`].
 
 use std::mem::{Discriminant, discriminant};
 

@@ -1,4 +1,4 @@
-//! Chooses the one-line note on a server's *card*, the area beside the server that shows its role and its log.
+//! Chooses the one-line note on a server's card.
 //!
 //! A card has room for only one note, so the first of these that applies wins:
 //!

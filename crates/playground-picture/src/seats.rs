@@ -1,5 +1,4 @@
-//! Draws placeholders for the servers that an example adds later. A *seat* is a server's place on the ring, and its
-//! *card* is the rows of text beside it. An empty seat is a dotted circle.
+//! Draws placeholders for the servers that an example adds later. An empty seat is a dotted circle.
 
 use std::rc::Rc;
 

@@ -1,5 +1,4 @@
-//! Draws one frame of a *clip*, which is an animated GIF of a history. A frame is a [`Still`], the picture of one
-//! moment, above a caption and a clock.
+//! Draws one frame of a clip. A frame is a [`Still`], the picture of one moment, above a caption and a clock.
 //!
 //! The other saved images, posters and strips, share the helpers that place a still and draw a log table's *key*,
 //! which is its legend.

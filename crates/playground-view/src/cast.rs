@@ -1,8 +1,7 @@
-//! Works out an example's *cast*: the servers, clients and symbols that appear in it at any time.
+//! Works out an example's [`Cast`].
 //!
-//! The page uses the cast to reserve room from the start. A *symbol* is a kind of mark that the legend can explain,
-//! such as a heartbeat or a committed entry. To find the symbols, the example is replayed and examined at each *stop*,
-//! where playback pauses for a caption, and at a few moments between stops.
+//! A *symbol* is a kind of mark that the legend can explain, such as a heartbeat or a committed entry. To find the
+//! symbols, the example is replayed and examined at each stop and at a few moments between stops.
 
 use std::collections::BTreeSet;
 

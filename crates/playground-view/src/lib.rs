@@ -1,6 +1,5 @@
 //! Turns a timeline into a scene, with one file for each part of the page.
 //!
-//! A timeline is a simulated history with a cursor, and a scene is what the page shows at that cursor, as plain data.
 //! Start at `builder.rs`, which assembles the parts and reuses those that have not changed since the previous scene.
 
 #![cfg_attr(not(test), warn(unused_crate_dependencies))]

@@ -3,9 +3,6 @@
 //! A `Scenario` is a script with texts in English and Chinese. Playing it gives a `Play`: a recording, and the moment
 //! of each caption. An `Example` combines the two in one language, as plain data that the page can open without playing
 //! the script. A built-in example with a rule off, unless it is a puzzle, also carries a twin with all rules on.
-//!
-//! A stop is the moment at which a caption appears. The cast lists what appears anywhere in the example, so that the
-//! picture can make room for it from the start.
 
 use std::rc::Rc;
 

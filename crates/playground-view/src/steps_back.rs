@@ -1,7 +1,7 @@
 //! Finds where a leader lowered a follower's nextIndex on the way to each of an example's captions.
 //!
-//! A stop is the moment of a caption. All the decreases for one follower since the previous stop, or since the last
-//! election, are merged into one `StepBack` from the rejected nextIndex to the lowest one.
+//! All the decreases for one follower since the previous stop, or since the last election, are merged into one
+//! `StepBack` from the rejected nextIndex to the lowest one.
 
 use std::collections::HashMap;
 

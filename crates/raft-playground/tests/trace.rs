@@ -3,8 +3,7 @@
 //! A trace is an event log from any Raft implementation, with one JSON object per line and the time `t` in seconds.
 //! Several tests use the scenario "persist-vote", in which S3 forgets its vote in a restart and votes again.
 //!
-//! A *scene* is what the viewer shows at its cursor. A trace's violations are listed in `broken`, each with the `steps`
-//! that led to it.
+//! A trace's violations are listed in `broken`, each with the `steps` that led to it.
 
 use std::fmt::Write as _;
 

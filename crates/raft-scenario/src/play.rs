@@ -7,9 +7,6 @@
 //! A script is a list of steps. Each [`ScriptStep`] first waits for its time or condition while the simulation runs,
 //! and then carries out its actions in order. [`Playing`] keeps the position in the script, and [`ScriptRunner`] owns
 //! the cluster and the results. A failed expectation or instruction is noted, and the script continues.
-//!
-//! In this file, a plain *step* is a step of the script. The cluster advances in much smaller *simulator steps*, such
-//! as the arrival of one message.
 
 mod captions;
 mod cluster;

@@ -3,8 +3,7 @@
 //! The recording is replayed. For each command, `wordings` proposes instructions, the plainest first, and the first one
 //! that the parser turns back into the recorded commands is used. If none is exact, a comment in the script says so.
 //!
-//! In this file, a *step* is always a step of the simulator. A step of the script is called a *block*: a trigger like
-//! "at 5 ms" and its actions. Commands share a block if no time passes and nothing else happens between them.
+//! Commands share a block if no time passes and nothing else happens between them.
 
 mod quoting;
 mod settings;

@@ -1,4 +1,4 @@
-//! A *code* is a recording as text in a link. Every code ever written must stay readable, with the same meaning.
+//! Every code ever written must stay readable, with the same meaning.
 //!
 //! `codes.txt` contains codes and their meaning. Codes in it never change and are never removed, because people have
 //! them in links. Their description can change when a type gets a new field: `UPDATE_GOLDENFILES=1 cargo test -p

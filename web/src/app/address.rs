@@ -79,7 +79,7 @@ impl App {
     /// Describes the current position in the open example, for a link. Returns one of:
     ///
     /// - `ID&MOVES` during an attempt at a puzzle, where `MOVES` is the attempt's encoded recording.
-    /// - `ID&step=2` at a stop, which is a moment at which a caption appears.
+    /// - `ID&step=2` at a stop.
     /// - `ID&step=2&at=1500000` between stops, with the time in microseconds.
     /// - An empty string if no example is open, or the cluster is no longer the example's.
     pub(super) fn example_address(&self) -> String {

@@ -1,7 +1,6 @@
 //! Handles the user's requests about lessons ([`LessonIntent`]), including the keys of a presenter's remote.
 //!
-//! A lesson is a teacher's list of *moments*, like slides: each links to a recording, an example or a puzzle. The
-//! [`Classroom`] holds the lesson that the user is preparing (`own_lesson`) and the position in the lesson that is
+//! The [`Classroom`] holds the lesson that the user is preparing (`own_lesson`) and the position in the lesson that is
 //! being taught (`progress`). Throughout, `open` is the example on screen, if there is one.
 //!
 //! An intent is handled in two steps. It first edits a copy of the classroom, and may return a [`Navigation`]. The copy

@@ -61,7 +61,7 @@ pub(crate) enum Msg {
 
 /// Where to open an example.
 pub(crate) struct Position {
-    /// The index of the stop, which is the moment at which a caption appears. Stop 0 is a link's step 1.
+    /// The index of the stop.
     pub(crate) stop: usize,
     /// A time between two stops.
     pub(crate) us: Option<u64>,

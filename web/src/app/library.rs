@@ -1,6 +1,6 @@
 //! Handles the messages that load, open and translate examples. `examples.rs` holds the state.
 //!
-//! An example is a recorded history with captions. It has one of two sources:
+//! An example has one of two sources:
 //!
 //! - A built-in example comes from the *library*, a file with all examples in one language. The element's JavaScript
 //!   (`script`) fetches that file on request and answers with `Arrived`. Until then, the example is *pending*.

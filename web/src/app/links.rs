@@ -1,5 +1,4 @@
-//! Opens a link's *code*, the text form of a recorded history, by replaying it. A short history is replayed at once;
-//! a long one continues as a background job.
+//! Opens a link's code by replaying it. A short history is replayed at once; a long one continues as a background job.
 
 use playground_text::Text;
 use raft_playground::session::{LinkReplay, Replay, Session, link_problem};

@@ -4,8 +4,7 @@
 //! and *the script*, which is the custom element's JavaScript. The app reports back to the script through `script`.
 //! *Problems* are the error messages that the page shows.
 //!
-//! A *scene* is everything that the page shows at one moment, and the *ring* is the drawing of the servers. After a
-//! seek, the ring is rendered first and the page's other *parts* catch up one by one; see `drawing.rs`.
+//! After a seek, the ring is rendered first and the page's other *parts* catch up one by one; see `drawing.rs`.
 
 use std::rc::Rc;
 

@@ -3,9 +3,7 @@
 //! The drawing is done in `raft_playground`. This module translates the page's appearance into its inputs: a [`Look`]
 //! for a [`Clip`], which is a copy of the history that can draw any moment, or a [`Still`] for the current scene alone.
 //!
-//! A *figure* is an embedded playground that shows only some *parts* (`show`): the ring of servers, the log table, the
-//! sequence diagram and so on. *Layers* are the details within the ring, such as terms and votes. The parts and layers
-//! come from the element's attributes, or else from the open example's *presentation*.
+//! The parts and layers come from the element's attributes, or else from the open example's *presentation*.
 
 use playground_text::{Lang, share};
 use raft_playground::clip::{Clip, Look};

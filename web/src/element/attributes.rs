@@ -64,7 +64,7 @@ impl Playground {
         parse_appearance(name, value)
     }
 
-    /// Goes to a step of the open example, and returns whether it exists. A *stop* is a step's zero-based index.
+    /// Goes to a step of the open example, and returns whether it exists.
     fn go_to_step(&self, step: &str) -> bool {
         let open = self.with_app(|app| app.read(|_, scene, _| scene.example.clone()));
         let Some(open) = open.flatten() else { return false };

@@ -1,8 +1,7 @@
 //! The API that the scripts in `web/clips/` call.
 //!
 //! A [`Clip`] holds its own copy of the history, so drawing never disturbs the playground. For an animation, the script
-//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A *strip* (one image of numbered stills) or a
-//! *poster* (one still) takes a single call.
+//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip or a poster takes a single call.
 
 use js_sys::Reflect;
 use playground_text::{Lang, Text, share};

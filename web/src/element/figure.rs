@@ -4,8 +4,7 @@
 //! example, with [`Figure::play`] or [`Figure::choose_example`]. It chooses a moment with [`Figure::open`], which puts
 //! the loaded example into the session, or with [`Figure::seek`]. Finally it draws a poster, a sheet or a strip.
 //!
-//! A *poster* is one step as an SVG file, a *sheet* is one step as an element for printing, and a *strip* is one image
-//! of all steps.
+//! A *sheet* is a poster as an element for printing.
 
 use std::rc::Rc;
 

@@ -1,7 +1,6 @@
 //! The methods with which the element's script opens a recording, an example, a lesson or a file.
 //!
-//! A *code* is a recording as text, as it appears in links. Most methods only start the work, and the app notifies the
-//! script of the outcome.
+//! Most methods only start the work, and the app notifies the script of the outcome.
 
 use wasm_bindgen::prelude::*;
 

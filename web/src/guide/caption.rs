@@ -1,7 +1,5 @@
 //! The text below a figure: the open example's current caption, or else a headline about the cluster's state.
 //!
-//! An example is a scripted scenario whose playback pauses at *stops*, each with a caption.
-//!
 //! All captions are rendered on top of each other, so that the box is as tall as the longest one at every step. The
 //! style sheet normally shows only the current caption.
 

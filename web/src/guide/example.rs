@@ -1,9 +1,8 @@
 //! The guide to an example: each stop's caption, what to look at, and the navigation buttons.
 //!
-//! An example is a history with *stops*, at each of which a caption appears. `open.reached` counts the stops reached so
-//! far, so the current stop's index is `reached - 1`, and the previous one's is `reached - 2`. While playback is on its
-//! way to the next stop, the example `is_running`. Once the reader takes over the cluster, `has_left` is set, and the
-//! guide offers a way back instead of a caption.
+//! `open.reached` counts the stops reached so far, so the current stop's index is `reached - 1`, and the previous one's
+//! is `reached - 2`. While playback is on its way to the next stop, the example `is_running`. Once the reader takes
+//! over the cluster, `has_left` is set, and the guide offers a way back instead of a caption.
 //!
 //! There are two kinds of questions. A stop can quiz the reader, with or without choices to guess from. The example's
 //! own `questions` are like a FAQ: the search finds them, and each comes with its answer. If one of them led the reader

@@ -1,10 +1,8 @@
 //! The one row below a figure: an invitation to click, and either the example's steps or the cluster's controls.
 //!
-//! A figure is the usual layout of an embedded playground. `page/figure.rs` chooses the row's [`Prompt`], on the left,
-//! and its [`Controls`], on the right.
+//! `page/figure.rs` chooses the row's [`Prompt`], on the left, and its [`Controls`], on the right.
 //!
-//! An example plays from one caption to the next. The reader sees these as *steps*, counted from 1. Actions call them
-//! *stops*, and count from 0. A host page can hide the prompt and its buttons with `::part(invitation)`.
+//! A host page can hide the prompt and its buttons with `::part(invitation)`.
 
 use playground_text::{Text, cluster, controls, examples as words};
 use raft_playground::model::Scene;

@@ -1,8 +1,8 @@
 //! A puzzle in progress: its task, goals, moves and hint, and the explanation once it is solved. The model solution is
 //! shown like any other example.
 //!
-//! A puzzle is an example, which is a history with captions at its *stops*. The first stop states the task, and the
-//! last explains the solution. Going to stop 0 starts again, and going to the next stop shows the model solution.
+//! A puzzle's first stop states the task, and the last explains the solution. Going to stop 0 starts again, and going
+//! to the next stop shows the model solution.
 //!
 //! The session judges the user's [`Attempt`]; this module only shows the result. An attempt is open, solved or void,
 //! which means that it does not count. An attempt that came from a link gets different feedback, because it may be

@@ -1,9 +1,8 @@
 //! The "Lesson" menu: the user's own list of moments, and the other lessons available to teach.
 //!
-//! A moment is a link to a recording, an example or a puzzle, with a title and a note. The menu keeps no state: every
-//! keystroke in a field is sent as an [`Edit`], and the edited lesson comes back in [`Props`]. Moments are identified
-//! by their index, `nth`. Their rows have no Yew keys, so a row stays in place when its moment moves, and
-//! `focus_in_row` has to move the focus to the moment's new row.
+//! The menu keeps no state: every keystroke in a field is sent as an [`Edit`], and the edited lesson comes back in
+//! [`Props`]. Moments are identified by their index, `nth`. Their rows have no Yew keys, so a row stays in place when
+//! its moment moves, and `focus_in_row` has to move the focus to the moment's new row.
 
 use std::rc::Rc;
 

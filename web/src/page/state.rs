@@ -6,9 +6,7 @@
 //! changed input reaches the derived fields only with the next such call.
 //!
 //! *Parts* are the areas of the page, such as the ring and the logs, and `PartSet::ALL` means the whole page's layout.
-//! *Layers* are kinds of marks within them, such as terms and votes. A *stop* is the moment at which one of an
-//! example's captions appears, and its *look* is that caption's own choice of picture and layers. A *figure*
-//! is a playground that is embedded in an article and shows only some parts. The *guide* is the panel with the tabs.
+//! The *guide* is the panel with the tabs.
 
 use playground_text::Lang;
 use raft_playground::layout::Frame;

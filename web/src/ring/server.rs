@@ -49,7 +49,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let on_menu = ui.on_some(|event: MouseEvent| menu_intent(&event));
 
     let class = server_classes(server, props.selected);
-    // The tray is the small log beside the server. The canvas draws it, so only its hit area is here.
+    // The canvas draws the tray, so only its hit area is here.
     let tray = ring.seat(id).card.map(|card| card.log).filter(|log| log.height > 0.0);
     html! {
         <g {class}>

@@ -1,7 +1,6 @@
 //! The requests (*intents*) that the page sends to the app to prepare, share or teach a lesson.
 //!
-//! A lesson is a teacher's list of *moments*, each a link to a recording, an example or a puzzle. A *visit* is the
-//! page's saved state, as text, which a reload or the browser's history brings back.
+//! A *visit* is the page's saved state, as text, which a reload or the browser's history brings back.
 
 use std::rc::Rc;
 

@@ -1,5 +1,4 @@
-//! The ring's fallback layout, for when there are too many servers or too little room to give each server a full
-//! *card*: the rows beside it that show its log and role.
+//! The ring's fallback layout, for when there are too many servers or too little room to give each server a full card.
 
 use super::empty_ring::{ring_without_seats, seat_directions, seating_area};
 use super::{Card, Detail, Point, Rect, Ring, RingSpec, Seat};

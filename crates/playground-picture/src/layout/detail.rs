@@ -1,7 +1,6 @@
 //! The levels of detail at which the ring of servers can be drawn, and the sizes and fonts at each level.
 //!
-//! A *card* is the stack of rows beside a server: log indexes, log, title and note. A row of height 0 is omitted. Sizes
-//! are in the ring's own units, which `Ring::scale` converts to pixels.
+//! A row of height 0 is omitted. Sizes are in the ring's own units, which `Ring::scale` converts to pixels.
 
 use super::Font;
 

@@ -1,8 +1,8 @@
 //! Spreads the servers over the largest ellipse that fits into an area.
 //!
-//! Each server has a fixed *direction* from the ellipse's center, the *hub*. A server needs room for a circle, whose
-//! radius is its *reach*, and for its *card*, the rows of text beside it. The ellipse's two radii are found separately,
-//! and then limited by the allowed aspect ratio.
+//! Each server has a fixed *direction* from the ellipse's center, the *hub*. A server needs room for its card and for a
+//! circle, whose radius is its *reach*. The ellipse's two radii are found separately, and then limited by the allowed
+//! aspect ratio.
 
 use super::{Card, Point, Rect, Ring, Seat};
 

@@ -1,9 +1,8 @@
 //! The ways of attaching a card to its server in the ring of servers. The `seating` module scores a layout for each
 //! combination and keeps the best.
 //!
-//! A *card* is the stack of rows beside a server: log indexes, log, name, title and note. A server's *direction* is the
-//! unit vector from the ring's center, the *hub*, and its *reach* is the radius that encloses its shape and timer.
-//! The y axis points down.
+//! A server's *direction* is the unit vector from the ring's center, the *hub*, and its *reach* is the radius that
+//! encloses its shape and timer. The y axis points down.
 
 use super::{Card, Detail, Point, Rect, Ring};
 

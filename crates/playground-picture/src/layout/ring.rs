@@ -114,7 +114,7 @@ pub struct Seat {
     pub card: Option<Card>,
 }
 
-/// The rows beside a server. An omitted row has zero height.
+/// The rows beside a server: log indexes, log, name, title and note. An omitted row has zero height.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Card {
     pub bounds: Rect,

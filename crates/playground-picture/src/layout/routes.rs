@@ -5,8 +5,8 @@
 //! it on which the message touches neither. Choosing a client's curve is expensive, so the ring caches its routes.
 //!
 //! Curves are cubic Béziers, which are *bent* by moving their two control points sideways. A position on a curve is a
-//! parameter `t` from 0 to 1. A *wall* is the line that marks a partition, a *card* is the text beside a server, and a
-//! server's *reach* is its outer radius. Lengths are in the ring's units, and sizes are `[width, height]`.
+//! parameter `t` from 0 to 1. A server's *reach* is its outer radius. Lengths are in the ring's units, and sizes are
+//! `[width, height]`.
 
 use playground_model::Actor;
 

@@ -1,5 +1,4 @@
-//! Fits the ring of servers into an area. Each server gets a *seat*: its position and its *card*, the rows beside it
-//! that show its log and role.
+//! Fits the ring of servers into an area. Each server gets a seat and a card.
 //!
 //! The search tries each level of detail from large to small. At each size it tries a few ways of placing the cards,
 //! stretches the ring until something touches the frame, and keeps the roomiest ring in which nothing overlaps.

@@ -4,9 +4,8 @@
 //! is *free* if it overlaps nothing that has been placed. Clients and the warning take spots along the picture's edge,
 //! while other labels take the free spot nearest to what they name.
 //!
-//! The *hub* is the ring's center, and a server's *reach* is the radius that encloses its shape and timer. A *seat*
-//! is a server's place on the ring, and its *card* is the text beside it. A *zone* is a group of neighboring servers,
-//! such as a data center. Sizes are `(width, height)`.
+//! The *hub* is the ring's center, and a server's *reach* is the radius that encloses its shape and timer. Sizes are
+//! `(width, height)`.
 
 use super::ring::{MARGIN, neighbors};
 use super::{Point, Rect, Ring, ZoneSpec};

@@ -1,8 +1,8 @@
 //! The state of a sequence diagram while it is drawn, and the rule by which its parts are placed.
 //!
-//! Each server or client has a vertical *lifeline*, and the lifelines are evenly spaced. A *part* is an arrow, a badge,
-//! a band or a table. Parts are added in order, and each goes as high as it can: below every part that shares some of
-//! its width, and no higher than the previous part. Parts on different lifelines can thus share a row.
+//! The lifelines are evenly spaced. A *part* is an arrow, a badge, a band or a table. Parts are added in order, and
+//! each goes as high as it can: below every part that shares some of its width, and no higher than the previous part.
+//! Parts on different lifelines can thus share a row.
 //!
 //! A *badge* marks a change on one lifeline, and a *band* spans the diagram. A *wall* is a vertical bar between
 //! lifelines that shows a partition. The *window* is the visible height of a diagram that scrolls. Lengths are in

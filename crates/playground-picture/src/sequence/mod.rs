@@ -2,7 +2,7 @@
 //!
 //! Time runs downward. Each server or client has a vertical *lifeline*, and messages are arrows between the lifelines.
 //! A *badge* is a box on one lifeline, and a *band* goes across all of them. An example's diagram, its *story*, also
-//! refers to the example's captions (its *stops*), and can begin anew at a *break*.
+//! refers to the example's stops, and can begin anew at a break.
 //!
 //! [`draw`] works in three stages:
 //!

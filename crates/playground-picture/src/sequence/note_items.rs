@@ -1,6 +1,6 @@
 //! Turns an author's notes into items of a sequence diagram.
 //!
-//! A note is a text on one lifeline. It either stands alone or belongs to a caption, whose moment is called a *stop*.
+//! A note is a text on one lifeline. It either stands alone or belongs to a stop.
 //!
 //! The diagram sorts its items by their [`Stamp`]s: first by the simulation's step, then by a serial number, `nth`.
 //! A note is not an event, so it gets a made-up stamp that sorts it into its place among the recorded items.

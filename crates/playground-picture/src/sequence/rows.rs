@@ -1,8 +1,7 @@
 //! Arranges the items of a sequence diagram into rows, so that each lifeline shows its events in their true order.
 //!
-//! A *lifeline* is a server's or client's column. The items are messages, *changes* (events on one lifeline) and
-//! *bands* (events of the whole cluster, drawn across all lifelines). A *wait* is a row that marks a long pause. A
-//! [`Stamp`] is a position in the history.
+//! The items are messages, *changes* (events on one lifeline) and *bands* (events of the whole cluster, drawn across
+//! all lifelines). A *wait* is a row that marks a long pause. A [`Stamp`] is a position in the history.
 //!
 //! Where possible, a message is *level*: a horizontal arrow that leaves and arrives in one row. Otherwise it is *late*,
 //! and leaves in one row but ends in a later one. For example, if S1 sends `a` while S2 sends `b`, each server sends

@@ -4,8 +4,8 @@
 //! rows have the votes, the timers, the voters, the log (one row per index), the state machine, and *tallies*, which
 //! show whose votes or copies count toward a majority.
 //!
-//! *Layers* are the kinds of detail that a picture can show or hide. Most texts come in several *wordings*, from long
-//! to short, so that the table can use one that fits. `trace::name` wraps a string that needs no translation.
+//! Most texts come in several *wordings*, from long to short, so that the table can use one that fits. `trace::name`
+//! wraps a string that needs no translation.
 
 use playground_model::sequence::{Item, Standing};
 use playground_model::states::{Count, ServerState, States};

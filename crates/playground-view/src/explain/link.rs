@@ -1,4 +1,4 @@
-//! Tells the user why a shared link cannot be opened. The link holds a *code*: a recorded history, encoded as text.
+//! Tells the user why a shared link cannot be opened.
 
 use playground_text::{Text, problems};
 use raft_sim::{Code, CodeError, CodeProblem, CodeSection};

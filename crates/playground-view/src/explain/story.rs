@@ -6,8 +6,8 @@
 //! The `Narrator` covers one unbroken range of events, which grows as it sees each new step. The cursor can move freely
 //! within that range. To jump out of it, the playhead starts a new narrator at an earlier moment and replays.
 //!
-//! The *cursor* is the moment on screen. A *step* of the simulation can produce several events. Events are numbered
-//! from 1, so the number of events so far, `World::events`, is also the ID of the latest one.
+//! A *step* of the simulation can produce several events. Events are numbered from 1, so the number of events so far,
+//! `World::events`, is also the ID of the latest one.
 
 mod clients;
 mod commands;

@@ -3,8 +3,6 @@
 //! Each scenario is played once and then worded in every language. A scenario has English and Chinese texts; any other
 //! language starts from the English ones and replaces those that it has translated. A scenario that switches a rule
 //! off, unless it is a puzzle, is played again with all rules on, and that twin becomes the example's `with_rule`.
-//!
-//! A *stop* is a moment at which an example pauses to show a caption. A *code* is an encoded recording, as in a link.
 
 use std::rc::Rc;
 use std::sync::OnceLock;

@@ -4,8 +4,7 @@
 //! A *run* is a series of consecutive items that all belong to campaigns or to a client's search for a leader. Any
 //! other item ends the run, and so does a leader that steps down.
 //!
-//! An *item* is a message, a change to the whole cluster (a *band*) or a change to one server or client, which is
-//! labeled with a *badge*. A server's *standing* is its role and term.
+//! A server's *standing* is its role and term.
 
 use std::collections::BTreeSet;
 

@@ -1,8 +1,7 @@
 //! Records the items of a sequence diagram, from a simulation or a trace, and notes which messages are news.
 //!
-//! An *item* is a message or a broadcast, a change on one lifeline (drawn as a *badge*), or a change to the whole
-//! cluster (drawn as a *band*). For each event, the caller first calls [`Recorder::begin_event`] and then reports what
-//! the event did. [`Recorder::sequence`] reads the items back as they were known at any step so far.
+//! For each event, the caller first calls [`Recorder::begin_event`] and then reports what the event did.
+//! [`Recorder::sequence`] reads the items back as they were known at any step so far.
 //!
 //! A *step* of the simulation consists of one or more events. A [`Stamp`] says when something was recorded, and its
 //! `nth` is a serial number. A server's *standing* is its role and term.

@@ -1,8 +1,5 @@
 //! The frames of a clip. They follow the director's pace, and hold still for captions.
 //!
-//! A *step* is a caption, and its *pose* is the moment that the caption describes best. A step is either a *stop*,
-//! chosen in advance like an example's captions, or a *story line*, generated from an event.
-//!
 //! Each step contributes three runs of frames: moving ones up to its pose, one long frame at the pose, and moving ones
 //! up to the next step. Moving frames are equally long, so the cluster time between them sets the speed.
 

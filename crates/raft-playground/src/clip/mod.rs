@@ -7,8 +7,7 @@
 //! moments that get a caption, and `film` fills the time between them with frames, at the director's pace.
 //! `defaults` chooses the range, `poster` draws a single step, and `strip` draws several.
 //!
-//! A *step* is a caption with its moment. A *stop* is a step that was chosen in advance, like an example's captions.
-//! The other steps come from the *story*, the page's list of events. The *reader* is the person who saves the clip.
+//! The *reader* is the person who saves the clip.
 
 mod calm;
 mod defaults;

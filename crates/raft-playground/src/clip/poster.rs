@@ -1,9 +1,8 @@
-//! Chooses the moment and caption of a *poster*: the still image that replaces a live figure before it loads, in print,
-//! and in a documentation build.
+//! Chooses the moment and caption of a poster.
 //!
-//! If the figure is at a *stop*, one of an example's captioned moments, the poster shows that stop with its caption.
-//! Otherwise it shows the moment on screen with a fallback caption. A cluster that has not started would make a dull
-//! picture, so it is first run until an entry is committed.
+//! If the figure is at a stop, the poster shows that stop with its caption. Otherwise it shows the moment on screen
+//! with a fallback caption. A cluster that has not started would make a dull picture, so it is first run until an entry
+//! is committed.
 //!
 //! Each `stop` argument is an index into the example's stops. `Clip::stops` is a separate list of [`Step`]s, which
 //! refer to the example's stops by that index.

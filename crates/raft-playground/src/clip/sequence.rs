@@ -3,8 +3,7 @@
 //! Each entry point chooses an [`Excerpt`], which says where the diagram begins and ends. `draw_sequence` then seeks
 //! the clip's player to that end, collects the messages and state changes that led there, and draws them.
 //!
-//! The history often belongs to an *example*: a recording that pauses for a caption at each of its *stops*. The
-//! example's [`Plot`] says where its diagram begins, and can have *breaks*, at which the diagram starts afresh.
+//! An example's [`Plot`] says where its diagram begins, and where it has breaks.
 //!
 //! The clip refers to the example in two ways. `self.shown_scene.example` is set whenever an example is open.
 //! `self.example` is set only while the history is still the example's own, and not one that the reader has changed.

@@ -1,7 +1,6 @@
-//! Chooses the moments for a *strip*, which is one image of numbered stills with their captions.
+//! Chooses the moments for a strip.
 //!
-//! Each still shows a [`Step`]: a caption and its *pose*, the moment to draw. A step is a *stop* if it was chosen in
-//! advance, like an example's captions. The other steps come from the events of the history.
+//! The other steps come from the events of the history.
 
 use playground_model::{Layers, Scene};
 use playground_picture::svg::Element;

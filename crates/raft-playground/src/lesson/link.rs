@@ -1,5 +1,4 @@
-//! Encodes a lesson, a teacher's list of *moments* to show, as text for links and for the browser's storage. Version 1
-//! must remain readable forever.
+//! Encodes a lesson as text for links and for the browser's storage. Version 1 must remain readable forever.
 //!
 //! A lesson link is a moment's link followed by `&lesson=` and the lesson. The page shows the moment as usual, with the
 //! lesson beside it, so the same lesson can be attached to a student's own work.

@@ -1,14 +1,11 @@
-//! What a link to the page opens: a recorded history, one of an example's captions (a *step*), or a puzzle. Each moment
-//! of a lesson has such a target.
+//! What a link to the page opens: a recorded history, an example's stop, or a puzzle. Each moment of a lesson has such
+//! a target.
 //!
-//! A link's fragment has one of three forms, where a *code* is a recording as text:
+//! A link's fragment has one of three forms:
 //!
 //! - `CODE`
 //! - `example=ID&step=N`, optionally followed by `&at=MICROSECONDS`
 //! - `puzzle=ID`, optionally followed by `&CODE`
-//!
-//! An example pauses at each caption, which is why [`OpenExample`] calls it a *stop*. Stops are indexed from 0 and
-//! steps are numbered from 1, so step 1 is stop 0.
 
 use std::fmt;
 use std::rc::Rc;

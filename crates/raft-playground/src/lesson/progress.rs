@@ -1,5 +1,5 @@
-//! Tracks a class's way through a lesson, a teacher's list of *moments* to show: which moment is current, which are
-//! finished ("ticked"), and whether the class has left the lesson to explore a question.
+//! Tracks a class's way through a lesson: which moment is current, which are finished ("ticked"), and whether the class
+//! has left the lesson to explore a question.
 //!
 //! The progress never changes the session. `go_to` and `go_back` return a target for the page to open, and the page
 //! reports what it shows to `after_seeing`. A moment is `Opening` until the session shows it, then `Shown`, and `Left`

@@ -1,21 +1,21 @@
 //! Decides what the forward and back keys of a presenter's remote do.
 //!
-//! An *example* is a scripted run that pauses at each of its captions. If it shows what goes wrong without one of
-//! Raft's rules, it has a *variant* that plays the same script with the rule on. The forward key goes through:
+//! If an example shows what goes wrong without one of Raft's rules, it has a *variant* that plays the same script with
+//! the rule on. The forward key goes through:
 //!
 //! ```text
 //! the example's captions -> the variant's captions -> the next example
 //! ```
 //!
-//! A *lesson* is a teacher's list of *moments*, which are bookmarks into examples or recordings. In a lesson, the next
-//! moment takes the place of the next example. A moment in an example lasts until the example ends or reaches the next
-//! moment. A moment in a recording takes two presses: the first plays it, and the second moves on.
+//! In a lesson, the next moment takes the place of the next example. A moment in an example lasts until the example
+//! ends or reaches the next moment. A moment in a recording takes two presses: the first plays it, and the second moves
+//! on.
 //!
 //! The class has *left* an example or a lesson if it has changed the cluster or opened something else, usually to
 //! explore a question. The keys then lead back to where it left.
 //!
-//! Links number the captions from 1 (*steps*), and actions from 0 (*stops*). This module counts in steps, as
-//! `OpenExample::reached` does, and converts to stops only when it creates a [`Navigation`].
+//! This module numbers stops from 1, as `OpenExample::reached` does, and converts to indexes only when it creates a
+//! [`Navigation`].
 
 use std::rc::Rc;
 

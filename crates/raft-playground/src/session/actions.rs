@@ -7,8 +7,6 @@
 //! Terms:
 //!
 //! * The *workbench* (`bench`) is the cluster on screen, with its history, selection and undo stack.
-//! * The *cursor* is the moment of the history that is shown.
-//! * An *example* is a scripted history with captions. Playback pauses at each caption, which is called a *stop*.
 //! * A *puzzle* is an example that limits the user's commands. An *attempt* is the user's try at solving it.
 //! * The *questions* ask the user to predict the result of a command.
 //! * The *first steps* are a checklist of things for a new visitor to try.

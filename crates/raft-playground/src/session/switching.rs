@@ -4,7 +4,7 @@
 //!
 //! - A new cluster, with another configuration or seed.
 //! - The history in a *code*, which is a recording and a moment in it, encoded as text for a link.
-//! - An *example*, which is a recorded history with captions.
+//! - An example.
 //! - An *outage*, which is the simulation behind one row of the table of failures that the cluster can survive.
 //!
 //! Examples and outages are temporary. Opening one saves the user's own cluster as the [`Home`], and closing it

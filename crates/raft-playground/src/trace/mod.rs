@@ -5,9 +5,8 @@
 //! have happened, and a time, which can lie between two events. Playback applies the events to the state one by one; a
 //! jump asks the history for the state at the new position.
 //!
-//! A *scene* is what the page shows, as plain data. It has two halves: the ring of servers, and the panels beside it.
-//! Each is rebuilt only when it is dirty, so whatever changes the state or the selection must set `dirty`. During
-//! playback, the panels are rebuilt less often.
+//! A scene has two halves: the ring of servers, and the panels beside it. Each is rebuilt only when it is dirty, so
+//! whatever changes the state or the selection must set `dirty`. During playback, the panels are rebuilt less often.
 
 mod activity;
 mod broken;

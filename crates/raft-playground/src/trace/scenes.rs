@@ -1,7 +1,7 @@
 //! Builds the scene at a trace's cursor.
 //!
-//! A scene is what the page shows, as plain data. Its *ring* (the servers, links and messages) and its *panels* (the
-//! logs, story and diagrams) are rebuilt separately, and only when they are dirty.
+//! A scene's *ring* (the servers, links and messages) and its *panels* (the logs, story and diagrams) are rebuilt
+//! separately, and only when they are dirty.
 //!
 //! A part that comes out unchanged keeps its `Rc` from the last scene, so that the page can compare by pointer.
 

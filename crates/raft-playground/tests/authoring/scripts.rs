@@ -1,7 +1,7 @@
 //! Tests what the editor makes of a scenario's script.
 //!
 //! `played` simulates a script, and `open` shows the result in a session. The result links each line to the moment at
-//! which it ran. It also has a *stop* for each caption, where playback pauses, and *remarks*, the editor's diagnostics.
+//! which it ran. It also has the stops, and *remarks*, the editor's diagnostics.
 
 use playground_text::Lang;
 use raft_playground::model::zones::ZoneFault;

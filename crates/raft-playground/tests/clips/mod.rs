@@ -1,5 +1,4 @@
-//! Tests clips. A clip is a stretch of a history, exported as a film (an animation) or as a strip (one image of
-//! numbered stills). This file has the shared helpers.
+//! Tests clips. This file has the shared helpers.
 
 mod pace;
 mod ranges;

@@ -1,4 +1,4 @@
-//! What a strip shows. A strip is one image of numbered stills from a clip.
+//! What a strip shows.
 
 use playground_text::Lang;
 use raft_playground::clip::{Clip, Look};

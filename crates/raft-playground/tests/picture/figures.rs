@@ -1,9 +1,7 @@
 //! Figures for other people's documentation: their names, notes, posters and strips.
 //!
-//! A figure is a scenario with captions. A poster is a still picture of one of its captions, and a strip is one image
-//! with several such stills. An author can give the servers names, which must never change the history.
-//! Histories are compared by their `code`, which is the encoded recording. A `stop` is a caption's index, from 0, and
-//! a *step* is its number, from 1. A [`Clip`] draws a session's posters and strips.
+//! An author can give the servers names, which must never change the history. Histories are compared by their `code`,
+//! which is the encoded recording. A [`Clip`] draws a session's posters and strips.
 
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::Layer;

@@ -1,9 +1,9 @@
 //! No text is covered or leaves the frame, and messages keep to their links.
 //!
-//! A stop is the moment at which one of an example's captions appears. Sizes are (width, height) in pixels.
+//! Sizes are (width, height) in pixels.
 //!
-//! The *ring* is the picture of the cluster, with a *seat* for each server. Its *marks* are the parts that move, and a
-//! *stamp* is a mark that draws a glyph, such as a message or an icon. A *still* describes an SVG image of one moment.
+//! A *stamp* is a mark that draws a glyph, such as a message or an icon. A *still* describes an SVG image of one
+//! moment.
 
 use playground_text::Lang;
 use raft_playground::layout::{Detail, Point, Ring, RingSpec, SERVERS_MAX};

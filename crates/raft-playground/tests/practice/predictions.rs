@@ -1,7 +1,7 @@
 //! Playback pauses to ask the user what will happen next, and then shows the answer.
 //!
-//! A question is either part of an example's caption (a *stop*), or raised by what the user does to a running cluster
-//! after `ToggleQuestions` has switched such questions on.
+//! A question is either part of an example's caption, or raised by what the user does to a running cluster after
+//! `ToggleQuestions` has switched such questions on.
 
 use playground_text::Lang;
 use raft_playground::model::Role;

@@ -5,8 +5,8 @@
 //! - `one-cable`: make the leader, S1, step down by cutting a single link.
 //! - `next-in-line`: make S3 the leader, using only crashes and restarts.
 //!
-//! A puzzle's *stops* are its captions. Stop 0 sets the task, and the later stops show the author's solution.
-//! `Action::Toggle` is a click on a server, which normally crashes or restarts it.
+//! A puzzle's stop 0 sets the task, and the later stops show the author's solution. `Action::Toggle` is a click on a
+//! server, which normally crashes or restarts it.
 
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! How a sequence diagram illustrates its captions: the tables of states, the breaks, and what an author hides.
 //!
-//! A break is a `begin the diagram` after the first caption: the diagram starts anew there. The diagram is checked as
-//! rows of text, from top to bottom. A script that begins with `ELECTED` has three servers, led by S1.
+//! The diagram is checked as rows of text, from top to bottom. A script that begins with `ELECTED` has three servers,
+//! led by S1.
 
 use raft_playground::model::MessageKind;
 

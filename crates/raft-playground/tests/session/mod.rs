@@ -1,5 +1,4 @@
-//! Tests a session from the outside: actions go in, and scenes come out. A scene is what the page shows, as plain data.
-//! This file has the shared helpers.
+//! Tests a session from the outside: actions go in, and scenes come out. This file has the shared helpers.
 
 mod actions;
 mod branches;

@@ -138,7 +138,7 @@ fn a_code_with_too_many_steps_stops_at_its_time() {
     let mut session = Session::new(7);
     session.seek_to_us(3 * SECOND_US);
 
-    // A code is a history encoded for a link. This one claims far more steps than fit in its three seconds.
+    // This code claims far more steps than fit in its three seconds.
     let mut code = Code::decode(&session.code()).unwrap();
     code.moment.step = u64::MAX >> 1;
     let (other, replay) = Session::with_code(&code.encode()).unwrap();

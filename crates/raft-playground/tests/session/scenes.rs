@@ -1,6 +1,6 @@
 //! A scene shares its unchanged parts with the previous one, and its timeline covers the whole history.
 //!
-//! A scene is what the page shows, as plain data. A lane shows one server's roles along the timeline.
+//! A lane shows one server's roles along the timeline.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! The errors that [`Code::decode`] returns. A *code* is the text form of a recording in a link.
+//! The errors that [`Code::decode`] returns.
 //!
 //! A [`CodeError`] says which stage failed: the version prefix, base64url, inflation or the content. For invalid
 //! content, a [`CodeSection`] says where the error is, and a [`CodeProblem`] says what it is.

@@ -1,4 +1,4 @@
-//! Decoding rejects an invalid *code* (a recording as text in a link), and says what is wrong and where.
+//! Decoding rejects an invalid code, and says what is wrong and where.
 
 use raft_core::Settings;
 use raft_sim::{Code, CodeError, CodeProblem, CodeSection, Command, ConfigError, Instant, Moment};

@@ -1,4 +1,4 @@
-//! A *code* is a recording as text in a link. The codes of typical sessions must be short enough to share.
+//! The codes of typical sessions must be short enough to share.
 
 use raft_core::Random;
 use raft_sim::{ClientId, Code, Command, Config, Instant, Moment, NodeId, Recording, TraceHash};

@@ -1,5 +1,5 @@
-//! Proptest strategies for *codes* (recordings as text in links), built up from their parts to `code` at the end. The
-//! codes are valid but need not make sense: a command can name a server or a message that does not exist.
+//! Proptest strategies for codes, built up from their parts to `code` at the end. The codes are valid but need not make
+//! sense: a command can name a server or a message that does not exist.
 
 use std::sync::Arc;
 

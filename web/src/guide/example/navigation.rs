@@ -1,11 +1,10 @@
 //! The buttons below an example's caption.
 //!
-//! A *stop* is a moment at which the example pauses and shows a caption. `open.reached` counts the stops reached so
-//! far, while `Action::GoToStop` takes an index: `reached - 1` for the current stop, `reached - 2` for the one before.
+//! `open.reached` counts the stops reached so far, while `Action::GoToStop` takes an index: `reached - 1` for the
+//! current stop, `reached - 2` for the one before.
 //!
 //! Some examples come in pairs: one switches a rule of Raft off to show what breaks, and its `with_rule` variant has
-//! the rule on. The *tour* is the example in which the reader performs each step. A *lesson* is a teacher's list of
-//! *moments*, such as examples, and a *course* is a built-in lesson.
+//! the rule on. A *course* is a built-in lesson.
 
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Editing a lesson, and encoding it in a link.
 //!
-//! A lesson is a teacher's list of *moments* to show. Each has a *target*, such as `step("a", 1)`, the first step of
-//! the example "a". *Homework* is a lesson with a single moment.
+//! Each moment has a *target*, such as `at_stop("a", 1)`, the first stop of the example "a". *Homework* is a lesson
+//! with a single moment.
 
 use super::*;
 

@@ -1,8 +1,5 @@
 //! An open example: playback runs to each of its captions and pauses there.
 //!
-//! An example is a recording with a list of stops, the moments at which its captions appear. Stops count from 0 and the
-//! page's steps from 1, so stop `n` is step `n + 1`. The `step` of a `Moment` or a `Stop` is a step of the simulation.
-//!
 //! There are three kinds of example:
 //!
 //! - In a plain example, the caption follows the cursor for as long as the timeline has the example's recording.

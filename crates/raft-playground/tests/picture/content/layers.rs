@@ -1,4 +1,3 @@
-//! A layer is one kind of mark that an author can show or hide, such as votes or countdowns.
 //!
 //! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`.
 
@@ -21,7 +20,6 @@ fn members_that_never_change_are_stated_only_on_request() {
     assert!(texts_with(&mut session, "members").contains(&line));
 }
 
-/// The key is the legend below the picture, and a stop is the moment of one of an example's captions.
 #[test]
 fn the_key_lists_only_the_marks_at_a_stop() {
     let example = library(Lang::En).find("split-vote").unwrap();

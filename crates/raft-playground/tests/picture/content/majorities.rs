@@ -2,8 +2,6 @@
 //!
 //! `after_start(script, ms)` elects S2, commits x=3, plays the script and pauses at `ms`. The script `REPAIR` then
 //! partitions S2 into a minority at 300 ms, writes z=9 to it, has S4 start an election, and heals at 500 ms.
-//!
-//! A *wall* is the line that marks a partition, and a *card* is the text beside a server.
 
 use playground_text::Lang;
 use raft_playground::layout::Barriers;
@@ -36,8 +34,8 @@ fn mentions_majority(session: &mut Session) -> bool {
     texts(session).iter().any(|text| text.contains("majority"))
 }
 
-/// While a caption asks whether there is a majority, the picture must not give the answer away. At the next caption
-/// ("stop"), it shows the answer.
+/// While a caption asks whether there is a majority, the picture must not give the answer away. At the next stop, it
+/// shows the answer.
 #[test]
 fn a_question_about_a_majority_gets_no_verdict_before_its_answer() {
     for id in ["four-servers", "replace-a-dead-member", "three-groups-of-three"] {

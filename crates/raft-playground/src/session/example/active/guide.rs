@@ -2,9 +2,6 @@
 //!
 //! A caption can ask the user for a [`Guess`], which the next caption answers. The user can also have opened the
 //! example through a question in the list of examples, whose [`Answer`] is then shown above the caption.
-//!
-//! A *stop* is a moment at which the example pauses to show a caption. The user sees the stops as *steps*, numbered
-//! from 1, so the number of stops `reached` is also the step on screen.
 
 use playground_model::example::{ExampleKind, OpenExample, Stop};
 use playground_model::exercise::Hint;

@@ -1,5 +1,5 @@
-//! The user's *task* in an open example. An example is a recorded history that pauses at a *stop* for each caption. Two
-//! kinds of example give the user *goals*, which are conditions on the cluster:
+//! The user's *task* in an open example. Two kinds of example give the user *goals*, which are conditions on the
+//! cluster:
 //!
 //! - A *tour* has goals at each stop. Meeting them leads to the next stop.
 //! - A *puzzle* has one set of goals. The user's moves toward them are an *attempt*, and an attempt that is shared in a

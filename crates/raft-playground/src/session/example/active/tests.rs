@@ -1,5 +1,5 @@
-//! Tests of an open example. A *stop* is the moment of a caption, counted from 0. `reached` is the number of stops
-//! that have been passed, and `has_left` says that the captions no longer guide the user.
+//! Tests of an open example. `reached` is the number of stops that have been passed, and `has_left` says that the
+//! captions no longer guide the user.
 
 use playground_model::example::OpenExample;
 use playground_model::library::Library;
