@@ -53,9 +53,9 @@ pub enum Action {
     /// Switches between the film's normal pace and the default constant speed.
     ToggleConstantSpeed,
     /// Plays the way to the current stop again.
-    ReplayStep,
+    ReplayToStop,
     /// Plays the rest of the way to the next stop at once, if the example is on its way there.
-    FinishStep,
+    SkipToStop,
     Crash {
         server: u64,
     },
@@ -323,8 +323,8 @@ impl Action {
             | Action::NextMessage { .. }
             | Action::Compare(_)
             | Action::NextStop
-            | Action::ReplayStep
-            | Action::FinishStep
+            | Action::ReplayToStop
+            | Action::SkipToStop
             | Action::GoToStop(_)
             | Action::Reply(ExerciseInput::Choose(_) | ExerciseInput::Predict(_))
             | Action::Forward

@@ -114,10 +114,14 @@ impl Example {
     }
 
     /// The index of the stop with this number, which is counted from 1.
-    pub fn parse_step(&self, step: &str) -> Result<usize, Text> {
-        let stop = step.trim().parse().ok().and_then(|step: usize| step.checked_sub(1));
+    pub fn parse_stop_number(&self, number: &str) -> Result<usize, Text> {
+        let stop = number
+            .trim()
+            .parse()
+            .ok()
+            .and_then(|number: usize| number.checked_sub(1));
         stop.filter(|&stop| stop < self.stops.len())
-            .ok_or_else(|| problems::bad_step(step, self.stops.len() as u64))
+            .ok_or_else(|| problems::bad_step(number, self.stops.len() as u64))
     }
 
     /// Whether the reader has goals to reach, as in a puzzle or a tour.
@@ -255,8 +259,8 @@ impl OpenExample {
         self.kind == ExampleKind::Puzzle && !self.address.contains("&step=")
     }
 
-    /// The number of steps. The tour's last caption is a summary and does not count.
-    pub fn steps(&self) -> usize {
+    /// The number of stops on the page. The tour's last caption is a summary and does not count.
+    pub fn stop_count(&self) -> usize {
         self.example.stops.len() - usize::from(self.is_tour())
     }
 

@@ -60,7 +60,7 @@ impl PartSet {
 
     /// Adds the captions, and the buttons that lead through them.
     #[must_use]
-    pub fn with_steps(self) -> PartSet {
+    pub fn with_captions(self) -> PartSet {
         let captions = if self.has_captions() { 0 } else { PartSet::HEADLINE.0 };
         PartSet(self.0 | captions | PartSet::CONTROLS.0)
     }
@@ -83,7 +83,7 @@ impl PartSet {
         Ok(match shown {
             PartSet(0) => PartSet::ARTICLE,
             // A sequence diagram alone would stay empty, because the reader could not move time forward.
-            PartSet::SEQUENCE => shown.with_steps(),
+            PartSet::SEQUENCE => shown.with_captions(),
             shown => shown,
         })
     }

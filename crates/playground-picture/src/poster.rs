@@ -3,13 +3,13 @@
 //! ```text
 //! +--------------------------------------------------+
 //! | picture: the ring of servers, the logs, or both  |  takes the remaining height
-//! | caption of one step                              |  as high as the longest caption
+//! | caption of one stop                              |  as high as the longest caption
 //! | title (the live figure has its buttons here)     |  ROW_HEIGHT
 //! +--------------------------------------------------+
 //! ```
 //!
 //! The live figure takes over the poster's height, so that the page does not shift. That height is the same at every
-//! width and every step, so it must be enough for the worst case, both in an article's column and on a phone.
+//! width and every stop, so it must be enough for the worst case, both in an article's column and on a phone.
 //!
 //! Lengths are in pixels.
 
@@ -91,12 +91,12 @@ impl RingHeights {
 
 pub struct Poster {
     pub title: String,
-    /// The captions of all steps, because every step has the same layout.
+    /// The captions of all stops, because every stop has the same layout.
     pub captions: Vec<Vec<Span>>,
     /// How many choices the live figure offers below each caption.
     pub choice_counts: Vec<usize>,
     /// The index of the caption to show.
-    pub step: usize,
+    pub stop: usize,
     /// How to draw the picture: its arrangement, colors, layers and language.
     pub still: Still,
     pub scene: Rc<Scene>,
@@ -157,7 +157,7 @@ impl Poster {
 
     /// The alternative text.
     pub fn description(&self) -> String {
-        let caption = self.captions.get(self.step);
+        let caption = self.captions.get(self.stop);
         caption.map_or_else(
             || self.title.clone(),
             |spans| spans.iter().map(|span| &*span.text).collect(),
@@ -259,7 +259,7 @@ impl Poster {
 
         let mut content = vec![Element::of(&background(whole), colors), picture];
         content.extend(table_key_elements(&still, &[&self.scene], key_row));
-        if let Some(caption) = self.captions.get(self.step) {
+        if let Some(caption) = self.captions.get(self.stop) {
             content.extend(wrap_caption(caption, width).elements(
                 Point::new(MARGIN, caption_top + CAPTION_PADDING),
                 INK,

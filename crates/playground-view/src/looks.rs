@@ -33,7 +33,7 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
     Ok(Presentation {
         names: header.names,
         // An example always has its captions and the buttons that step through them.
-        show: show.map(PartSet::with_steps),
+        show: show.map(PartSet::with_captions),
         layers,
         omissions: if is_diagram { Omissions::default() } else { omissions },
     })

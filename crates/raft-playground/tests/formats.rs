@@ -58,7 +58,7 @@ fn link_targets_are_written_as_the_page_parses_them() {
         } else if let Some(step) = example["step"].as_u64() {
             LinkTarget::Example {
                 id: text(&example["id"]).into(),
-                step: step as usize,
+                stop_number: step as usize,
                 us: example["at"].as_u64(),
             }
         } else {

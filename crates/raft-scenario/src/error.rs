@@ -62,8 +62,8 @@ pub enum ParseErrorKind {
     Repeated(Text),
     /// A part of the scenario is missing.
     Missing(Text),
-    /// A heading or a setting comes after the first step.
-    AfterFirstStep,
+    /// A heading or a setting comes after the first block.
+    AfterFirstBlock,
     /// A line is indented, but the line above cannot be continued.
     Indented,
     /// One instruction adds or removes several servers.
@@ -162,7 +162,7 @@ impl ParseErrorKind {
             Self::ReversedRange => mistakes::reversed_range(),
             Self::Repeated(what) => mistakes::repeated(what.clone()),
             Self::Missing(what) => mistakes::missing(what.clone()),
-            Self::AfterFirstStep => mistakes::after_first_step(),
+            Self::AfterFirstBlock => mistakes::after_first_step(),
             Self::Indented => mistakes::indented(),
             Self::OneAtATime => mistakes::one_at_a_time(),
             Self::NeverOfState => mistakes::never_of_state(),

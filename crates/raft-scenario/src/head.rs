@@ -27,7 +27,7 @@ use crate::presentation::Presentation;
 use crate::setting::Setting;
 use crate::spelling::in_ascii;
 use crate::timeouts;
-use crate::{ScriptAction, ScriptStep};
+use crate::{Block, ScriptAction};
 use partial_text::PartialText;
 use puzzle_lines::PuzzleLines;
 use questions::QuestionLines;
@@ -56,7 +56,7 @@ pub(crate) struct Head {
     placements: Vec<Placement>,
     pub(crate) presentation: Presentation,
     seed: Option<u64>,
-    /// How long a step waits for its condition, as set by `patience:`.
+    /// How long a block waits for its condition, as set by `patience:`.
     wait_us_max: Option<u64>,
     puzzle: PuzzleLines,
 }
@@ -68,7 +68,7 @@ pub(crate) enum Continuation {
     /// A header line that has an error.
     Mistake,
     Text(HeaderText),
-    Step,
+    Block,
     /// A caption whose first line is indented this far.
     Caption {
         indentation: Indentation,
@@ -227,15 +227,15 @@ impl Head {
         }
     }
 
-    /// Skips the keyword that begins a puzzle's solution, if it comes next. `script` holds the steps above it.
-    pub(crate) fn accept_solution(&mut self, line: &mut Line<'_>, script: &[ScriptStep]) -> Result<bool, ParseError> {
+    /// Skips the keyword that begins a puzzle's solution, if it comes next. `script` holds the blocks above it.
+    pub(crate) fn accept_solution(&mut self, line: &mut Line<'_>, script: &[Block]) -> Result<bool, ParseError> {
         let start = *line;
         if !line.accept("solution") {
             return Ok(false);
         }
         set_once(&mut self.puzzle.solution, start.number(), start, grammar::solution())?;
         // Exactly one caption precedes the solution: the one that states the task.
-        match script.iter().flat_map(ScriptStep::captions).count() {
+        match script.iter().flat_map(Block::captions).count() {
             1 => Ok(true),
             _ => Err(start.error(ParseErrorKind::NumberOfTasks)),
         }

@@ -6,12 +6,12 @@ use crate::head::heading_names;
 use crate::line::Line;
 use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
 use crate::setting::reserve_line;
-use crate::{Scenario, ScriptAction, ScriptStep};
+use crate::{Block, Scenario, ScriptAction};
 
 /// The headings that students may see. Any other heading is secret.
 const PUBLIC_HEADINGS: &[&str] = &["title", "标题", "標題", "text", "description", "说明", "說明"];
 
-/// The text of a puzzle without the steps after its task, and without its hint, lesson, idea, questions, keywords and
+/// The text of a puzzle without the blocks after its task, and without its hint, lesson, idea, questions, keywords and
 /// comments. The result has the same start and goals, so it accepts the same solutions. `None` if the text is not a
 /// valid puzzle.
 pub fn without_solution(text: &str) -> Option<String> {
@@ -32,7 +32,7 @@ pub fn without_solution(text: &str) -> Option<String> {
 fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
     // If nothing follows the task, the text is read to its end.
     let solution_line = line_after_task(scenario).unwrap_or(usize::MAX);
-    let (_, task) = scenario.script.iter().flat_map(ScriptStep::captions).next()?;
+    let (_, task) = scenario.script.iter().flat_map(Block::captions).next()?;
     let has_choices = !task.choices.is_empty();
 
     let mut parser = Parser::new(text);
@@ -67,15 +67,15 @@ fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
     Some(public)
 }
 
-/// The line of the first step or action after the task's caption. Moves there belong to the solution even if they come
+/// The line of the first block or action after the task's caption. Moves there belong to the solution even if they come
 /// before `solution:`.
 fn line_after_task(scenario: &Scenario) -> Option<usize> {
     let mut is_past_task = false;
-    for step in &scenario.script {
+    for block in &scenario.script {
         if is_past_task {
-            return Some(step.line);
+            return Some(block.line);
         }
-        for (line, _, action) in &step.actions {
+        for (line, _, action) in &block.actions {
             if is_past_task {
                 return Some(*line);
             }

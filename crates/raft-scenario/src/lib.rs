@@ -27,19 +27,19 @@
 //! `seed` is 1, and `patience` is 5 s. A setting can be for some servers only: `options of S2: pre-vote`. Servers
 //! can start with a log: `log of S1: 1 1 2`. Without `version: 2`, a script gets several [`Attempts`].
 //!
-//! **The script** is a list of steps. A step begins with its time:
+//! **The script** is a list of [`Block`]s, which the manual calls steps. A block begins with its time:
 //!
 //! - `at 50 ms`: the time since the start of the cluster, or since the election that `leader: S1` asks for;
-//! - `+20 ms` or `then`: the time since the step before;
+//! - `+20 ms` or `then`: the time since the block before;
 //! - `when …`: as soon as a [condition](Condition) is true. Events count from the last `when` on, including those
-//!   during timed steps like `+20 ms`. An event that happened while the last `when` waited for something else counts
+//!   during timed blocks like `+20 ms`. An event that happened while the last `when` waited for something else counts
 //!   too, if it does not happen again in time.
 //!
 //! `within 500 ms` limits the wait of a `when`, and lets an expectation wait. `for 200 ms` ends a fault by itself.
 //!
-//! The step's [instructions](Instruction) follow a colon or go on indented lines below.
+//! The block's [instructions](Instruction) follow a colon or go on indented lines below.
 //!
-//! **Failures** do not stop a script. A step that waits longer than the `patience` of the scenario fails, but its
+//! **Failures** do not stop a script. A block that waits longer than the `patience` of the scenario fails, but its
 //! instructions are carried out. An instruction fails if it can do nothing: if it names a server that does not exist
 //! (yet), if no message matches, if a setting does not fit the others, or if a server refuses what it is asked. Links
 //! can be changed before their servers are added. Crashing, restarting or resuming a server that is already down, up or
@@ -195,9 +195,9 @@ pub struct Scenario {
     /// The warnings from parsing. Playing can add more.
     warnings: Vec<Warning>,
     pub seed: u64,
-    /// How long a step waits for its condition, in microseconds.
+    /// How long a block waits for its condition, in microseconds.
     pub wait_us_max: u64,
-    pub script: Vec<ScriptStep>,
+    pub script: Vec<Block>,
     /// `None` if the scenario is not a puzzle.
     pub puzzle: Option<Puzzle>,
 }
@@ -230,20 +230,20 @@ impl LocalizedText {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ScriptStep {
-    /// The number of the step's first line.
+pub struct Block {
+    /// The number of the block's first line.
     pub line: usize,
     /// The text of that line.
     pub text: String,
     pub when: When,
-    /// How long the step waits for its condition, in microseconds, if `within` overrides the scenario's patience.
+    /// How long the block waits for its condition, in microseconds, if `within` overrides the scenario's patience.
     pub wait_us_max: Option<u64>,
-    /// The step's actions, each with its line number and text.
+    /// The block's actions, each with its line number and text.
     pub actions: Vec<(usize, String, ScriptAction)>,
 }
 
-impl ScriptStep {
-    /// The step's captions, each with its line number.
+impl Block {
+    /// The block's captions, each with its line number.
     fn captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
         self.actions.iter().filter_map(|(line, _, action)| match action {
             ScriptAction::Say(caption) => Some((*line, caption)),
@@ -256,15 +256,15 @@ impl ScriptStep {
     }
 }
 
-/// When a step runs.
+/// When a block runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum When {
     At(Instant),
     /// At this time, after at most this many of the simulator steps that are due at the same time.
     AtStep(Instant, u64),
-    /// This many microseconds after the previous step.
+    /// This many microseconds after the previous block.
     After(u64),
-    /// As soon as all these conditions hold. Events count since the last step of this kind.
+    /// As soon as all these conditions hold. Events count since the last block of this kind.
     Until(Vec<Condition>),
 }
 
@@ -292,7 +292,7 @@ impl Scenario {
                 _ => Vec::new(),
             }
         }
-        let actions = self.script.iter().flat_map(|step| &step.actions);
+        let actions = self.script.iter().flat_map(|block| &block.actions);
         let conditions = actions.flat_map(|(_, _, action)| match action {
             ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => conditions.iter().collect(),
             ScriptAction::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
@@ -304,8 +304,9 @@ impl Scenario {
     /// The same script in a cluster with all rules on, so that whatever a rule prevents does not happen.
     pub fn with_all_rules(mut self) -> Scenario {
         self.config.raft.rules = Rules::ALL;
-        for step in &mut self.script {
-            step.actions
+        for block in &mut self.script {
+            block
+                .actions
                 .retain(|(_, _, action)| !matches!(action, ScriptAction::Do(Instruction::Rule(_, false))));
         }
         self

@@ -8,7 +8,7 @@ use raft_sim::{Command, Config, Recording, Zones};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
-use crate::{Instruction, ScriptAction, ScriptStep};
+use crate::{Block, Instruction, ScriptAction};
 
 /// A line that puts servers into a zone.
 #[derive(Clone, Debug)]
@@ -70,7 +70,7 @@ impl Placement {
 /// Puts the newcomers into their zones. Returns the servers that would need a zone if they were added.
 pub(crate) fn assign_zones(
     header: &[Placement],
-    script: &[ScriptStep],
+    script: &[Block],
     zones: &mut Zones,
 ) -> Result<Vec<NodeId>, ParseError> {
     // If the cluster has zones, every ID beyond the initial servers starts out unplaced.
@@ -80,7 +80,7 @@ pub(crate) fn assign_zones(
     }
 
     // Apply the header's placements, then the script's. The first one to name a newcomer decides its zone.
-    let actions = script.iter().flat_map(|step| &step.actions);
+    let actions = script.iter().flat_map(|block| &block.actions);
     for placement in header.iter().cloned().chain(actions.filter_map(Placement::of_action)) {
         let zone = placement.zone_index(zones)?;
         for server in placement.servers {

@@ -1,8 +1,8 @@
-//! `leader: S1`: a real election that runs before the author's first step.
+//! `leader: S1`: a real election that runs before the author's first block.
 //!
-//! This election is called the *opening*. It consists of ordinary steps at the start of the script, which time out the
+//! This election is called the *opening*. It consists of ordinary blocks at the start of the script, which time out the
 //! chosen server and wait until it leads. Meanwhile, the other servers (its *rivals*) have manual timeouts, so that
-//! they cannot start an election of their own. If those steps do not produce a lasting leader, `play/opening.rs` adds
+//! they cannot start an election of their own. If those blocks do not produce a lasting leader, `play/opening.rs` adds
 //! more.
 
 use raft_core::{Instant, NodeId, Rule, Rules, Term};
@@ -11,45 +11,43 @@ use raft_sim::{Config, ManualTimeout, Property, World};
 use crate::failure::Defeat;
 use crate::line::TIME_US_MAX;
 use crate::server_selector::current_configuration;
-use crate::{
-    Condition, Instruction, LinkChange, ScriptAction, ScriptStep, ServerAction, ServerSelector, ServerState, When,
-};
+use crate::{Block, Condition, Instruction, LinkChange, ScriptAction, ServerAction, ServerSelector, ServerState, When};
 
-/// How long each of the opening's steps waits: enough for the slowest zones, whatever the script's patience is.
+/// How long each of the opening's blocks waits: enough for the slowest zones, whatever the script's patience is.
 pub(crate) const WAIT_US_MAX: u64 = 20_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Opening {
     pub(crate) leader: NodeId,
-    /// The number of the `leader:` line. The opening's steps are attributed to this line.
+    /// The number of the `leader:` line. The opening's blocks are attributed to this line.
     pub(crate) line: usize,
     pub(crate) text: String,
 }
 
 impl Opening {
-    /// The election's steps. `initial_actions` are the header's settings for single servers and links.
-    pub(crate) fn steps(&self, config: &Config, initial_actions: &[(usize, String, ScriptAction)]) -> Vec<ScriptStep> {
-        let mut steps = vec![self.campaign(When::At(Instant(0)))];
+    /// The election's blocks. `initial_actions` are the header's settings for single servers and links.
+    pub(crate) fn blocks(&self, config: &Config, initial_actions: &[(usize, String, ScriptAction)]) -> Vec<Block> {
+        let mut blocks = vec![self.campaign(When::At(Instant(0)))];
         if let Some(term) = self.term_to_catch_up_with(config) {
             let states = [ServerState::InTerm(term), ServerState::Leads(None)];
             let groups = states.map(|state| vec![Condition::Server(ServerSelector::Server(self.leader), state)]);
-            steps.push(self.campaign(When::Until(vec![Condition::Either(groups.into())])));
+            blocks.push(self.campaign(When::Until(vec![Condition::Either(groups.into())])));
         }
-        steps.push(self.wait(When::Until(self.end_conditions(config, initial_actions))));
-        steps
+        blocks.push(self.wait(When::Until(self.end_conditions(config, initial_actions))));
+        blocks
     }
 
-    /// A step that times out the chosen server.
-    pub(crate) fn campaign(&self, when: When) -> ScriptStep {
+    /// A block that times out the chosen server.
+    pub(crate) fn campaign(&self, when: When) -> Block {
         let time_out = Instruction::To(ServerAction::TimeOut, ServerSelector::Server(self.leader));
-        ScriptStep {
+        Block {
             actions: vec![(self.line, self.text.clone(), ScriptAction::Do(time_out))],
             ..self.wait(when)
         }
     }
 
-    pub(crate) fn wait(&self, when: When) -> ScriptStep {
-        ScriptStep {
+    pub(crate) fn wait(&self, when: When) -> Block {
+        Block {
             line: self.line,
             text: self.text.clone(),
             when,

@@ -1,19 +1,19 @@
 //! Parses the text of a scenario, line by line.
 //!
-//! A scenario is a header followed by steps. Unindented lines go to the [`Head`] until the first trigger, like
-//! "at 5 ms". From then on, each one begins a step or adds to the last step. An indented line continues the text, step
-//! or caption above it; [`Continuation`] says which.
+//! A scenario is a header followed by blocks. Unindented lines go to the [`Head`] until the first trigger, like "at 5
+//! ms". From then on, each one begins a block or adds to the last block. An indented line continues the text, block or
+//! caption above it; [`Continuation`] says which.
 //!
 //! Parsing stops at the first error. To test a hint, the lines above the error are parsed again, followed by the
 //! proposed replacement.
 
 mod action;
+mod block;
 mod continuation;
 mod impossible_log;
 mod layout;
 mod prose;
 mod repeated;
-mod step;
 mod trigger;
 mod used_keys;
 
@@ -30,11 +30,11 @@ use crate::line::{Line, SourceLine};
 use crate::presentation::declared_names;
 use crate::repair::with_tried_hint;
 use crate::size::SizeLimit;
-use crate::{Scenario, ScriptStep, Warning, When};
+use crate::{Block, Scenario, Warning, When};
 use action::{parse_action, parse_within_us};
+use block::add_actions;
 use layout::{indentation, margin};
-use step::add_actions;
-use trigger::expect_colon_of_step;
+use trigger::expect_colon_of_block;
 use used_keys::used_keys;
 
 pub(crate) use layout::{lines, lines_with_endings, without_byte_order_mark};
@@ -80,15 +80,15 @@ impl Scenario {
         Ok(scenario)
     }
 
-    /// Whether a text looks like a scenario, perhaps with mistakes: one of its lines is a title or a step.
+    /// Whether a text looks like a scenario, perhaps with mistakes: one of its lines is a title or a block.
     pub fn is_meant(text: &str) -> bool {
         lines(text).any(|written| {
             let source = SourceLine::new(1, written);
             let mut title = source.line();
-            let mut step = source.line();
+            let mut block = source.line();
             let is_title = title.accept_any(&["title", "标题", "標題"]) && title.accept_sign(":");
-            let is_step = step.optional(When::parse).flatten().is_some() && step.accept_sign(":");
-            is_title || (is_step && step.optional(parse_action).is_some())
+            let is_block = block.optional(When::parse).flatten().is_some() && block.accept_sign(":");
+            is_title || (is_block && block.optional(parse_action).is_some())
         })
     }
 }
@@ -96,7 +96,7 @@ impl Scenario {
 /// What has been read so far. Lines must be passed to [`Parser::parse_line`] in order.
 pub(crate) struct Parser {
     head: Head,
-    script: Vec<ScriptStep>,
+    script: Vec<Block>,
     continuation: Continuation,
     /// The indentation that all lines share, in characters. It is ignored.
     margin: usize,
@@ -149,11 +149,11 @@ impl Parser {
             margin: self.margin,
             ..Parser::new("")
         };
-        if let Some(step) = self.script.last() {
+        if let Some(block) = self.script.last() {
             // A choice or a goal needs the caption above it.
-            let last_action = step.actions.last().cloned();
+            let last_action = block.actions.last().cloned();
             parser
-                .begin_step(SourceLine::new(1, "").line())
+                .begin_block(SourceLine::new(1, "").line())
                 .actions
                 .extend(last_action);
         }
@@ -198,18 +198,18 @@ impl Parser {
         self.parse_unindented(line)
     }
 
-    /// An unindented line begins a step, adds to the last step, or belongs to the header if there is no step yet.
+    /// An unindented line begins a block, adds to the last block, or belongs to the header if there is no block yet.
     fn parse_unindented(&mut self, mut line: Line<'_>) -> Result<(), ParseError> {
         let is_sequence = self.head.presentation.shows_sequence();
         if self.head.accept_solution(&mut line, &self.script)? {
-            self.parse_step(line, Ok(When::After(0)))
+            self.parse_block(line, Ok(When::After(0)))
         } else if let Some(when) = When::parse(&mut line).transpose() {
-            self.parse_step(line, when)
-        } else if let Some(step) = self.script.last_mut() {
-            // An action or expectation that belongs to the last step.
-            self.continuation = Continuation::Step;
+            self.parse_block(line, when)
+        } else if let Some(block) = self.script.last_mut() {
+            // An action or expectation that belongs to the last block.
+            self.continuation = Continuation::Block;
             let start = line;
-            let parsed = add_actions(&mut line, step, is_sequence);
+            let parsed = add_actions(&mut line, block, is_sequence);
             parsed.map(|_| ()).map_err(|error| with_time_hint(start, error))
         } else {
             // A header line. Set `Mistake` first, so that it remains if `parse` returns an error.
@@ -219,33 +219,33 @@ impl Parser {
         }
     }
 
-    /// Begins a step even if its trigger has an error, so that the lines below count as script.
-    fn parse_step(&mut self, mut line: Line<'_>, when: Result<When, ParseError>) -> Result<(), ParseError> {
+    /// Begins a block even if its trigger has an error, so that the lines below count as script.
+    fn parse_block(&mut self, mut line: Line<'_>, when: Result<When, ParseError>) -> Result<(), ParseError> {
         let is_sequence = self.head.presentation.shows_sequence();
-        let step = self.begin_step(line);
-        step.when = when?;
-        if matches!(step.when, When::Until(_)) {
-            step.wait_us_max = parse_within_us(&mut line)?;
+        let block = self.begin_block(line);
+        block.when = when?;
+        if matches!(block.when, When::Until(_)) {
+            block.wait_us_max = parse_within_us(&mut line)?;
         }
         if !line.is_at_end() {
-            expect_colon_of_step(&mut line)?;
+            expect_colon_of_block(&mut line)?;
         }
         if !line.is_at_end() {
-            add_actions(&mut line, step, is_sequence)?;
+            add_actions(&mut line, block, is_sequence)?;
         }
         Ok(())
     }
 
-    fn begin_step(&mut self, line: Line<'_>) -> &mut ScriptStep {
-        self.continuation = Continuation::Step;
-        self.script.push(ScriptStep {
+    fn begin_block(&mut self, line: Line<'_>) -> &mut Block {
+        self.continuation = Continuation::Block;
+        self.script.push(Block {
             line: line.number(),
             text: line.whole().trim().to_string(),
             when: When::After(0),
             wait_us_max: None,
             actions: Vec::new(),
         });
-        self.script.last_mut().expect("there is a step")
+        self.script.last_mut().expect("there is a block")
     }
 }
 
@@ -276,8 +276,8 @@ fn check_size(text: &str) -> Result<(), ParseError> {
 }
 
 /// Checks that each question with choices has two to four of them, and that a later caption answers it.
-fn check_choices(script: &[ScriptStep]) -> Result<(), ParseError> {
-    let mut captions = script.iter().flat_map(ScriptStep::captions).peekable();
+fn check_choices(script: &[Block]) -> Result<(), ParseError> {
+    let mut captions = script.iter().flat_map(Block::captions).peekable();
     while let Some((line, caption)) = captions.next() {
         if caption.choices.is_empty() {
             continue;

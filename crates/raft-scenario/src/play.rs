@@ -4,7 +4,7 @@
 //! A [`Playing`] advances incrementally, so that the page stays responsive. Its running time grows with the number of
 //! events, and `Limits` stop scripts that would never end.
 //!
-//! A script is a list of steps. Each [`ScriptStep`] first waits for its time or condition while the simulation runs,
+//! A script is a list of blocks. Each [`Block`] first waits for its time or condition while the simulation runs,
 //! and then carries out its actions in order. [`Playing`] keeps the position in the script, and [`ScriptRunner`] owns
 //! the cluster and the results. A failed expectation or instruction is noted, and the script continues.
 
@@ -22,7 +22,7 @@ use raft_core::Instant;
 
 use crate::caption::{Lifeline, Stop};
 use crate::failure::{Failure, FailureKind};
-use crate::{LocalizedText, Puzzle, Scenario, ScriptAction, ScriptStep, Warning};
+use crate::{Block, LocalizedText, Puzzle, Scenario, ScriptAction, Warning};
 use raft_sim::{Event, Moment, Property, Recording, TraceHash, World};
 use runner::ScriptRunner;
 use waiting::Wait;
@@ -46,8 +46,8 @@ pub struct Play {
     pub stops: Vec<Stop>,
     /// The notes that belong to no caption.
     pub notes: Vec<(Moment, Lifeline, LocalizedText)>,
-    /// When each line ran, in order: a step at the moment it was triggered, and an action at the moment just after it.
-    /// A line appears once for its step and once for each of its actions.
+    /// When each line ran, in order: a block at the moment it was triggered, and an action at the moment just after it.
+    /// A line appears once for its block and once for each of its actions.
     pub lines: Vec<(usize, Moment)>,
     pub failures: Vec<Failure>,
     pub warnings: Vec<Warning>,
@@ -57,14 +57,14 @@ pub struct Play {
 #[derive(Debug)]
 pub struct Playing {
     runner: ScriptRunner,
-    /// What remains of the script. The current step is at the front.
-    script: VecDeque<ScriptStep>,
-    /// How long a step waits for its condition.
+    /// What remains of the script. The current block is at the front.
+    script: VecDeque<Block>,
+    /// How long a block waits for its condition.
     wait_us_max: u64,
-    /// The wait in progress, for the current step's trigger or for an "expect … within".
+    /// The wait in progress, for the current block's trigger or for an "expect … within".
     wait: Option<Wait>,
-    phase: StepPhase,
-    /// When the most recent step began to wait.
+    phase: BlockPhase,
+    /// When the most recent block began to wait.
     begun_at: Moment,
     /// See [`Play::lines`].
     lines: Vec<(usize, Moment)>,
@@ -75,22 +75,22 @@ pub struct Playing {
     puzzle: Option<Puzzle>,
 }
 
-/// How far the current step has got.
+/// How far the current block has got.
 #[derive(Clone, Copy, Debug)]
-enum StepPhase {
-    /// The step is waiting for its trigger: a time or a condition.
+enum BlockPhase {
+    /// The block is waiting for its trigger: a time or a condition.
     AwaitingTrigger,
-    /// The step has been triggered. Its actions before the index `next_action` have been carried out.
+    /// The block has been triggered. Its actions before the index `next_action` have been carried out.
     Acting { next_action: usize },
 }
 
 /// How far a script has been played.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PlayProgress {
-    /// The current step's line.
+    /// The current block's line.
     pub line: usize,
     pub now: Instant,
-    /// The time at which that step ends at the latest.
+    /// The time at which that block ends at the latest.
     pub until: Instant,
 }
 
@@ -130,7 +130,7 @@ impl Playing {
             script: scenario.script.iter().cloned().collect(),
             wait_us_max: scenario.wait_us_max,
             wait: None,
-            phase: StepPhase::AwaitingTrigger,
+            phase: BlockPhase::AwaitingTrigger,
             expected_violations: scenario.violates(),
             puzzle: scenario.puzzle.clone(),
         }
@@ -141,22 +141,22 @@ impl Playing {
         if self.is_aborted {
             return false;
         }
-        // Take the step out, so that it can be borrowed alongside `self`. It goes back unless it is over.
-        let Some(step) = self.script.pop_front() else {
+        // Take the block out, so that it can be borrowed alongside `self`. It goes back unless it is over.
+        let Some(block) = self.script.pop_front() else {
             return false;
         };
 
-        let is_step_over = self.advance_step(&step);
-        if is_step_over {
-            self.phase = StepPhase::AwaitingTrigger;
+        let is_block_over = self.advance_block(&block);
+        if is_block_over {
+            self.phase = BlockPhase::AwaitingTrigger;
         } else {
-            self.script.push_front(step);
+            self.script.push_front(block);
         }
         true
     }
 
-    /// Does the next piece of work for the current step, which is not in `script`. Returns whether the step is over.
-    fn advance_step(&mut self, step: &ScriptStep) -> bool {
+    /// Does the next piece of work for the current block, which is not in `script`. Returns whether the block is over.
+    fn advance_block(&mut self, block: &Block) -> bool {
         // An exceeded limit aborts the script. The exception is a `when` that has saved a checkpoint to fall back on:
         // its wait ends early instead.
         let exceeded_limit = self.runner.exceeded_limit();
@@ -165,37 +165,37 @@ impl Playing {
         if let Some(reason) = exceeded_limit
             && !can_rewind
         {
-            self.abort(step, reason);
+            self.abort(block, reason);
             return false;
         }
 
-        let StepPhase::Acting { next_action } = self.phase else {
-            self.await_trigger(step, has_exceeded_limit);
+        let BlockPhase::Acting { next_action } = self.phase else {
+            self.await_trigger(block, has_exceeded_limit);
             return false;
         };
-        if next_action < step.actions.len() {
-            self.run_action(step, next_action);
+        if next_action < block.actions.len() {
+            self.run_action(block, next_action);
             return false;
         }
 
-        // The last step lasts until all timed faults ("… for 200 ms") have ended.
-        let is_last_step = self.script.is_empty();
-        if is_last_step && self.runner.endings.next_at().is_some() {
+        // The last block lasts until all timed faults ("… for 200 ms") have ended.
+        let is_last_block = self.script.is_empty();
+        if is_last_block && self.runner.endings.next_at().is_some() {
             self.runner.step_cluster();
             return false;
         }
         true
     }
 
-    /// Ends the script with a failure at the running action's line, or else at the step's first line.
-    fn abort(&mut self, step: &ScriptStep, reason: Text) {
+    /// Ends the script with a failure at the running action's line, or else at the block's first line.
+    fn abort(&mut self, block: &Block, reason: Text) {
         let running_action = match self.phase {
-            StepPhase::AwaitingTrigger => None,
-            StepPhase::Acting { next_action } => step.actions.get(next_action),
+            BlockPhase::AwaitingTrigger => None,
+            BlockPhase::Acting { next_action } => block.actions.get(next_action),
         };
         let (line, text) = match running_action {
             Some((line, text, _)) => (*line, text),
-            None => (step.line, &step.text),
+            None => (block.line, &block.text),
         };
         self.runner.failures.push(Failure {
             line,
@@ -207,31 +207,31 @@ impl Playing {
         self.is_aborted = true;
     }
 
-    /// Runs one simulator step, or ends the wait if the step's time or condition has come.
-    fn await_trigger(&mut self, step: &ScriptStep, has_exceeded_limit: bool) {
+    /// Runs one simulator step, or ends the wait if the block's time or condition has come.
+    fn await_trigger(&mut self, block: &Block, has_exceeded_limit: bool) {
         let runner = &mut self.runner;
-        // The first call for a step begins the wait, and later calls continue it.
+        // The first call for a block begins the wait, and later calls continue it.
         let wait = self.wait.get_or_insert_with(|| {
             self.begun_at = runner.world.moment();
-            runner.begin_wait(step, step.wait_us_max.unwrap_or(self.wait_us_max))
+            runner.begin_wait(block, block.wait_us_max.unwrap_or(self.wait_us_max))
         });
-        if !has_exceeded_limit && runner.keeps_waiting(wait, &step.when) {
+        if !has_exceeded_limit && runner.keeps_waiting(wait, &block.when) {
             runner.step_cluster();
             return;
         }
 
-        let wait = self.wait.take().expect("the step waited");
-        for added in runner.end_wait(wait, step).into_iter().rev() {
+        let wait = self.wait.take().expect("the block waited");
+        for added in runner.end_wait(wait, block).into_iter().rev() {
             self.script.push_front(added);
         }
-        self.lines.push((step.line, runner.world.moment()));
-        self.phase = StepPhase::Acting { next_action: 0 };
+        self.lines.push((block.line, runner.world.moment()));
+        self.phase = BlockPhase::Acting { next_action: 0 };
     }
 
-    /// Carries out one of the step's actions. While an "expect … within" waits, runs one simulator step instead.
-    fn run_action(&mut self, step: &ScriptStep, position: usize) {
+    /// Carries out one of the block's actions. While an "expect … within" waits, runs one simulator step instead.
+    fn run_action(&mut self, block: &Block, position: usize) {
         let runner = &mut self.runner;
-        let (line, text, action) = &step.actions[position];
+        let (line, text, action) = &block.actions[position];
         if let ScriptAction::ExpectWithin(conditions, us) = action {
             // Only the first call for this action sets the deadline.
             let deadline = runner.world.now().after_us(*us);
@@ -243,7 +243,7 @@ impl Playing {
         }
 
         self.wait = None;
-        self.phase = StepPhase::Acting {
+        self.phase = BlockPhase::Acting {
             next_action: position + 1,
         };
         runner.perform_action(*line, text, action);
@@ -253,15 +253,15 @@ impl Playing {
     /// How far the script has been played; `None` once it has ended.
     pub fn progress(&self) -> Option<PlayProgress> {
         let now = self.runner.world.now();
-        let step = self.script.front()?;
+        let block = self.script.front()?;
         Some(PlayProgress {
-            line: step.line,
+            line: block.line,
             now,
             until: self.wait.as_ref().map_or(now, |wait| wait.until),
         })
     }
 
-    /// When the most recent step began. If the script was stopped, this is before it exceeded the limit.
+    /// When the most recent block began. If the script was stopped, this is before it exceeded the limit.
     pub fn begun_at(&self) -> Moment {
         self.begun_at
     }

@@ -46,12 +46,12 @@ pub struct Presentation {
 pub struct ImageSetting {
     pub line: usize,
     /// The caption to show, counted from 1. Without one, the image is a strip of all captions.
-    pub step: Option<u64>,
+    pub stop_number: Option<u64>,
 }
 
 impl ImageSetting {
     fn parse(line: &mut Line<'_>) -> Result<ImageSetting, ParseError> {
-        let step = if line.accept("step") {
+        let stop_number = if line.accept("step") {
             Some(line.integer(grammar::number())?)
         } else if line.accept("strip") {
             None
@@ -61,7 +61,7 @@ impl ImageSetting {
         line.expect_end()?;
         Ok(ImageSetting {
             line: line.number(),
-            step,
+            stop_number,
         })
     }
 }

@@ -35,7 +35,7 @@ impl App {
         self.prepare_to_leave(script, &action);
 
         // Applying the action consumes it, so classify it first.
-        let starts_step = matches!(
+        let plays_to_stop = matches!(
             action,
             Action::NextStop | Action::Forward | Action::Reply(_) | Action::OpenExample { .. }
         );
@@ -46,8 +46,8 @@ impl App {
         let resumes_playback = self.note_action(&action);
 
         self.act(action);
-        if starts_step && prefers_reduced_motion() {
-            self.act(Action::FinishStep);
+        if plays_to_stop && prefers_reduced_motion() {
+            self.act(Action::SkipToStop);
         }
         // The action may have raised a question, which pauses until it is answered.
         if resumes_playback && !self.player().scene().awaits_guess() {

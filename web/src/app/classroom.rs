@@ -218,9 +218,11 @@ impl App {
                 ctx.props().script.report_setting("state", "");
                 return self.open_recording(ctx, &code);
             }
-            LinkTarget::Example { id, step, us } => (id, examples::Position::new(step, us.map(|us| us as f64), None)),
+            LinkTarget::Example { id, stop_number, us } => {
+                (id, examples::Position::new(stop_number, us.map(|us| us as f64), None))
+            }
             LinkTarget::Puzzle { id, proof } => {
-                let mut position = examples::Position::at_step(1);
+                let mut position = examples::Position::at_stop_number(1);
                 position.proof = proof.as_deref().map(str::to_owned);
                 (id, position)
             }

@@ -73,9 +73,9 @@ pub(crate) struct Position {
 
 impl Position {
     /// Creates a position from a link's parameters, in which steps count from 1.
-    pub(crate) fn new(step: usize, at: Option<f64>, proof: Option<String>) -> Position {
+    pub(crate) fn new(stop_number: usize, at: Option<f64>, proof: Option<String>) -> Position {
         Position {
-            stop: step.saturating_sub(1),
+            stop: stop_number.saturating_sub(1),
             us: at.map(|us| us as u64),
             proof,
             question: None,
@@ -83,8 +83,8 @@ impl Position {
     }
 
     /// The start of a step, counted from 1.
-    pub(crate) fn at_step(step: usize) -> Position {
-        Position::new(step, None, None)
+    pub(crate) fn at_stop_number(stop_number: usize) -> Position {
+        Position::new(stop_number, None, None)
     }
 
     pub(crate) fn answering(self, question: Option<usize>) -> Position {

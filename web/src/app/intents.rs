@@ -99,11 +99,14 @@ impl App {
             Intent::PointAtClause(clause) => self.panels.pointed_clause = clause,
             Intent::LoadExamples => self.update_examples(ctx, examples::Msg::Load),
             Intent::Search(query) => self.panels.query = query,
-            Intent::OpenExample(id, step) => {
-                self.update_examples(ctx, examples::Msg::Open(id.to_owned(), Position::at_step(step)));
+            Intent::OpenExample(id, stop_number) => {
+                self.update_examples(
+                    ctx,
+                    examples::Msg::Open(id.to_owned(), Position::at_stop_number(stop_number)),
+                );
             }
             Intent::OpenAnswer(id, question) => {
-                let position = Position::at_step(1).answering(Some(question));
+                let position = Position::at_stop_number(1).answering(Some(question));
                 self.update_examples(ctx, examples::Msg::Open(id.to_string(), position));
             }
             Intent::OpenClass => {

@@ -160,7 +160,7 @@ impl Snapshot {
             example: example.map(|open| ExampleSnapshot {
                 id: open.example.id.to_string(),
                 step: open.reached,
-                steps: open.steps(),
+                steps: open.stop_count(),
             }),
             slowdown: scene.slowdown_milli as f64 / 1_000.0,
             paced: scene.is_paced,

@@ -133,7 +133,7 @@ impl App {
         classroom.awaits_own_attempt = visit.is_own_attempt;
         let example = visit.target.as_ref().and_then(LinkTarget::example);
         classroom.experiment = match (example, visit.experiment) {
-            (Some((id, _step)), Some(code)) => Some(Experiment {
+            (Some((id, _)), Some(code)) => Some(Experiment {
                 example_id: id.clone(),
                 code,
                 is_playing: visit.is_playing,

@@ -29,7 +29,7 @@ impl Playground {
                 let may_take_time = true;
                 self.open_code(value, may_take_time).is_ok()
             }
-            "step" => self.go_to_step(value),
+            "step" => self.go_to_stop_number(value),
             _ => match self.apply_attribute(name, value) {
                 Ok(Some(change)) => {
                     self.send(Msg::AttributeChanged(change));
@@ -65,10 +65,10 @@ impl Playground {
     }
 
     /// Goes to a step of the open example, and returns whether it exists.
-    fn go_to_step(&self, step: &str) -> bool {
+    fn go_to_stop_number(&self, stop_number: &str) -> bool {
         let open = self.with_app(|app| app.read(|_, scene, _| scene.example.clone()));
         let Some(open) = open.flatten() else { return false };
-        match open.example.parse_step(step) {
+        match open.example.parse_stop_number(stop_number) {
             Ok(stop) => {
                 // Send no `AttributeChanged` here: it would clear the message about a scenario's failed expectation.
                 self.act(Action::GoToStop(stop));

@@ -133,9 +133,10 @@ impl Figure {
                 Some(Arrangement::LogsBelow) => "ring logs",
                 _ => "ring",
             },
-            asked: self
-                .image
-                .map(|ImageSetting { line, step }| RequestedImage { line, step }),
+            asked: self.image.map(|ImageSetting { line, stop_number }| RequestedImage {
+                line,
+                step: stop_number,
+            }),
         })
     }
 
@@ -148,11 +149,11 @@ impl Figure {
     }
 
     /// Opens the scenario or the example at a step. Does nothing if neither has been loaded.
-    pub fn open(&mut self, step: &str) -> Result<(), JsError> {
+    pub fn open(&mut self, stop_number: &str) -> Result<(), JsError> {
         let Some(example) = self.example.clone() else {
             return Ok(());
         };
-        let stop = example.parse_step(step).map_err(|why| self.error(&why))?;
+        let stop = example.parse_stop_number(stop_number).map_err(|why| self.error(&why))?;
         self.session.update(Action::OpenExample { example, stop });
         self.session.update(Action::GoToStop(stop));
         Ok(())

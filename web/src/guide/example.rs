@@ -133,14 +133,14 @@ fn longest_verdict(question: &Stop) -> Option<Text> {
 /// A button for each step, followed by the buttons that leave the example.
 fn progress_bar(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
-    let step = |index: usize| {
-        let name = words::step_of(index as u64 + 1, open.steps() as u64).text(ui.locale);
+    let stop_button = |index: usize| {
+        let name = words::step_of(index as u64 + 1, open.stop_count() as u64).text(ui.locale);
         let class = (index < open.reached).then_some("reached");
         html! { <button {class} title={name.clone()} aria-label={name} onclick={ui.click(Action::GoToStop(index))} /> }
     };
     html! {
         <div class="progress">
-            { for (0..open.steps()).map(step) }
+            { for (0..open.stop_count()).map(stop_button) }
             if open.kind == ExampleKind::Puzzle {
                 { button(Some("plain"), &practice::solve_yourself(), Action::GoToStop(0), ui) }
             } else if !open.is_tour() && !open.has_left {
@@ -162,13 +162,13 @@ pub(super) fn button(class: Option<&'static str>, label: &Text, intent: impl Int
 
 pub(super) fn back_button(open: &OpenExample, ui: &Ui) -> Html {
     // While the example plays toward the next step, Back returns to the one that was just left.
-    let back_step = if open.is_running {
+    let back_number = if open.is_running {
         open.reached
     } else {
         open.reached.saturating_sub(1)
     };
     // Step 1 is stop 0. There is no step 0, so Back is then disabled.
-    let back = back_step.checked_sub(1).map(|stop| ui.click(Action::GoToStop(stop)));
+    let back = back_number.checked_sub(1).map(|stop| ui.click(Action::GoToStop(stop)));
     html! {
         <button aria-disabled={back.is_none().then_some("true")} onclick={back}>
             { words::back().text(ui.locale) }
@@ -180,7 +180,7 @@ pub(super) fn replay_button(open: &OpenExample, ui: &Ui) -> Html {
     let name = words::replay_step().text(ui.locale);
     html! {
         if open.can_replay() {
-            <button class="icon plain" title={name.clone()} aria-label={name} onclick={ui.click(Action::ReplayStep)}>
+            <button class="icon plain" title={name.clone()} aria-label={name} onclick={ui.click(Action::ReplayToStop)}>
                 <svg viewBox="0 0 16 16" aria-hidden="true">
                     <path class="rays" d="M3 6.2A5.3 5.3 0 1 1 3.2 10.3M2.5 2.5V6.5H6.5" />
                 </svg>

@@ -58,7 +58,7 @@ impl Prompt {
 pub(crate) enum Controls {
     None,
     /// Back and Next, for stepping through an example.
-    Steps {
+    Stops {
         open: OpenExample,
         /// The index of the choice that the reader picked for the previous step's question.
         guess: Option<usize>,
@@ -95,10 +95,10 @@ pub(crate) fn view(props: &Props) -> Html {
                         { words::back_to_step(stop as u64 + 1).text(ui.locale) }
                     </button>
                 }
-                if let Controls::Steps { open, playing: false, .. } = &props.controls {
+                if let Controls::Stops { open, playing: false, .. } = &props.controls {
                     { example::replay_button(open, ui) }
                 }
-                if matches!(props.controls, Controls::Steps { playing: true, .. }) {
+                if matches!(props.controls, Controls::Stops { playing: true, .. }) {
                     { icon_button("icon plain pause", &controls::pause(), PAUSE_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }
                 }
                 if has_controls {
@@ -142,7 +142,7 @@ fn prompt(props: &Props) -> Html {
     let Props {
         prompt, controls, ui, ..
     } = props;
-    if let Controls::Steps { open, guess, .. } = controls
+    if let Controls::Stops { open, guess, .. } = controls
         && let Some(verdict) = example::verdict(open, *guess, ui.locale)
     {
         return html! { <div role="status">{ verdict }</div> };
@@ -164,7 +164,7 @@ fn prompt(props: &Props) -> Html {
 fn buttons(Props { controls, ui, .. }: &Props) -> Html {
     match controls {
         Controls::None => Html::default(),
-        Controls::Steps { open, .. } => step_buttons(open, ui),
+        Controls::Stops { open, .. } => stop_buttons(open, ui),
         Controls::Cluster { actions, playing } => {
             let name = if *playing { controls::pause() } else { controls::play() };
             html! {
@@ -181,10 +181,10 @@ fn buttons(Props { controls, ui, .. }: &Props) -> Html {
 
 /// Back, the step counter and the forward button. At the last step, that button starts again, or lets the cluster run
 /// if there is only one step.
-fn step_buttons(open: &OpenExample, ui: &Ui) -> Html {
-    let (forward, action) = if open.reached < open.steps() {
+fn stop_buttons(open: &OpenExample, ui: &Ui) -> Html {
+    let (forward, action) = if open.reached < open.stop_count() {
         (words::next(), Action::NextStop)
-    } else if open.steps() == 1 {
+    } else if open.stop_count() == 1 {
         (controls::play(), Action::LeaveExample)
     } else {
         (words::start_over(), Action::GoToStop(0))
@@ -192,9 +192,11 @@ fn step_buttons(open: &OpenExample, ui: &Ui) -> Html {
 
     html! {
         <div class="buttons">
-            if open.steps() > 1 {
+            if open.stop_count() > 1 {
                 { example::back_button(open, ui) }
-                <span>{ words::step_in_short(open.reached.max(1) as u64, open.steps() as u64).text(ui.locale) }</span>
+                <span>
+                    { words::step_in_short(open.reached.max(1) as u64, open.stop_count() as u64).text(ui.locale) }
+                </span>
             }
             <button class="primary" onclick={ui.click(action)}>{ forward.text(ui.locale) }</button>
         </div>

@@ -57,8 +57,8 @@ fn rule_row(rule: Rule, cluster: &ClusterSettings, ui: &Ui) -> Html {
     let is_on = !cluster.off.contains(&rule);
     let [name, risk] = rule_texts(rule).map(|text| text.text(ui.locale));
     let toggle = ui.click(Action::Do(Command::SetRule { rule, on: !is_on }));
-    let first_step = 1;
-    let open_example = ui.click(Intent::OpenExample(rule.id(), first_step));
+    let stop_number = 1;
+    let open_example = ui.click(Intent::OpenExample(rule.id(), stop_number));
     let switch = SwitchButton {
         name,
         risk: Some(risk),

@@ -4,7 +4,7 @@
 //! The element's `show` attribute chooses the picture: the ring of servers, the log table, the sequence diagram, or
 //! several of them. The reader or a caption can replace them with another picture, which gets the same room.
 //!
-//! A figure *has steps* if it shows an example's captions. Its controls are then Back and Next. If the reader changes
+//! A figure *has stops* if it shows an example's captions. Its controls are then Back and Next. If the reader changes
 //! the cluster, they have *left* the example, and get the cluster's controls instead.
 //!
 //! A [`Part`] is a view function together with its properties. The default one renders nothing.
@@ -33,7 +33,7 @@ pub(super) fn classes(page: &Page) -> Classes {
         page.appearance.replacement.map(|_| "replaced"),
         show.has(PartSet::TIME).then_some("has-time"),
         show.has(PartSet::CONTROLS).then_some("has-controls"),
-        has_steps(page).then_some("has-steps"),
+        has_stops(page).then_some("has-steps"),
         has_table_key(page).then_some("has-table-key"),
     )
 }
@@ -68,7 +68,7 @@ pub(super) fn view(page: &Page) -> Html {
     }
 }
 
-pub(super) fn has_steps(page: &Page) -> bool {
+pub(super) fn has_stops(page: &Page) -> bool {
     let open = page.scene.example.as_ref();
     page.appearance.show.has_captions() && open.is_some_and(|open| open.example.has_captions())
 }
@@ -112,16 +112,16 @@ fn control_row(page: &Page) -> Option<Part> {
 
     // Beside Back and Next, there is no room for the button that heals the network. The captions say what happens to
     // the network anyway.
-    let needs_heal = page.needs_heal_button() && !matches!(controls, Controls::Steps { .. });
+    let needs_heal = page.needs_heal_button() && !matches!(controls, Controls::Stops { .. });
     let props = figure_row::Props {
         prompt,
         controls,
-        can_start_over: page.has_acted && !has_steps(page),
+        can_start_over: page.has_acted && !has_stops(page),
         left_stop: page
             .scene
             .example
             .as_ref()
-            .filter(|_| has_left_steps(page))
+            .filter(|_| has_left_stops(page))
             .map(|open| open.reached.saturating_sub(1)),
         needs_heal,
         picture: page.switchable_picture(),
@@ -136,12 +136,12 @@ fn controls(page: &Page) -> Controls {
     let Page { scene, appearance, .. } = page;
     let shows_controls = appearance.show.has(PartSet::CONTROLS);
     match &scene.example {
-        Some(open) if has_steps(page) && !open.has_left => Controls::Steps {
+        Some(open) if has_stops(page) && !open.has_left => Controls::Stops {
             open: open.clone(),
             guess: guess(page),
             playing: scene.playing,
         },
-        _ if shows_controls || has_left_steps(page) => Controls::Cluster {
+        _ if shows_controls || has_left_stops(page) => Controls::Cluster {
             actions: page.actions(shows_controls && !appearance.is_readonly),
             playing: scene.playing,
         },
@@ -149,8 +149,8 @@ fn controls(page: &Page) -> Controls {
     }
 }
 
-fn has_left_steps(page: &Page) -> bool {
-    has_steps(page) && page.scene.example.as_ref().is_some_and(|open| open.has_left)
+fn has_left_stops(page: &Page) -> bool {
+    has_stops(page) && page.scene.example.as_ref().is_some_and(|open| open.has_left)
 }
 
 /// The text in the control row. It invites the reader to click a server, if that is possible. In a figure without

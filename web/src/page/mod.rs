@@ -113,7 +113,7 @@ impl Page<'_> {
     }
 
     fn is_captioned_figure(&self) -> bool {
-        self.appearance.show != PartSet::ALL && self.fits_figure() && figure::has_steps(self)
+        self.appearance.show != PartSet::ALL && self.fits_figure() && figure::has_stops(self)
     }
 
     fn is_editing(&self) -> bool {

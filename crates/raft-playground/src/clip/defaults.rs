@@ -2,7 +2,7 @@
 //!
 //! | the playground shows | the clip covers | method |
 //! | --- | --- | --- |
-//! | an example with *stops* (its author's captions) | all the stops | `example_range` |
+//! | an example with stops | all the stops | `example_range` |
 //! | an example without stops | its commands and their consequences | `script_range` |
 //! | the reader's own cluster | the reader's last action and its consequences | `last_action_range` |
 //!
@@ -106,7 +106,7 @@ impl Clip {
     pub(super) fn last_action_range(&mut self, script: &Script, now: Moment) -> Range {
         for action in script.actions_within(now.step).take(ACTIONS_MAX) {
             let range = self.range_until_settled(action, script.timeout_us);
-            let captions = self.collect_steps(&range);
+            let captions = self.collect_shots(&range);
             if !captions.is_empty() {
                 return range;
             }
@@ -136,7 +136,7 @@ impl Clip {
     fn range_until_settled(&mut self, commands: Range, timeout_us: u64) -> Range {
         let (first_us, last_us) = commands.into_inner();
         let settled_us = self.find_settling_time(last_us, timeout_us);
-        let captions = self.collect_steps(&(first_us..=settled_us));
+        let captions = self.collect_shots(&(first_us..=settled_us));
         let times: Vec<u64> = captions.iter().map(|caption| caption.at_us).collect();
 
         let consequence_times = &times[times.partition_point(|&us| us < last_us)..];

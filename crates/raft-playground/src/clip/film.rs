@@ -1,13 +1,13 @@
 //! The frames of a clip. They follow the director's pace, and hold still for captions.
 //!
-//! Each step contributes three runs of frames: moving ones up to its pose, one long frame at the pose, and moving ones
-//! up to the next step. Moving frames are equally long, so the cluster time between them sets the speed.
+//! Each shot contributes three runs of frames: moving ones up to its pose, one long frame at the pose, and moving ones
+//! up to the next shot. Moving frames are equally long, so the cluster time between them sets the speed.
 
 use playground_picture::sheet::FrameLayout;
 use playground_text::{Text, share as words};
 
 use super::Look;
-use super::steps::Step;
+use super::shots::Shot;
 use crate::director::{Footage, pace_to_stop};
 use crate::session::Position;
 
@@ -19,7 +19,7 @@ const WIDTH: f64 = 640.0;
 const FRAME_MS: u64 = 50;
 /// The longest time between two captions.
 const STRETCH_SECONDS_MAX: f64 = 8.0;
-/// The minimum time for which a step holds still. The last frame is held for an extra `REST_MS`.
+/// The minimum time for which a shot holds still. The last frame is held for an extra `REST_MS`.
 const HOLD_MS: u64 = 500;
 const REST_MS: u64 = 2_500;
 
@@ -27,43 +27,43 @@ const REST_MS: u64 = 2_500;
 pub struct Film {
     pub(super) look: Look,
     pub(super) layout: FrameLayout,
-    steps: Vec<Step>,
+    shots: Vec<Shot>,
     frames: Vec<Frame>,
 }
 
 #[derive(Clone, Copy)]
 struct Frame {
     position: Position,
-    /// The index of the step whose caption is shown.
-    step: usize,
+    /// The index of the shot whose caption is shown.
+    shot: usize,
     delay_ms: u64,
 }
 
 /// What one frame shows.
 pub(super) struct FrameContent<'a> {
     pub(super) position: Position,
-    pub(super) step: &'a Step,
-    /// Whether the cluster has moved on from what the step's caption describes.
+    pub(super) shot: &'a Shot,
+    /// Whether the cluster has moved on from what the shot's caption describes.
     pub(super) is_past: bool,
 }
 
 impl Film {
-    /// `steps` must not be empty. `servers` is the number of servers at the end of the clip.
+    /// `shots` must not be empty. `servers` is the number of servers at the end of the clip.
     pub(super) fn new(
-        steps: Vec<Step>,
+        shots: Vec<Shot>,
         end_us: u64,
         footage: &Footage,
         look: Look,
         servers: usize,
     ) -> Result<Film, Text> {
-        let frames = plan_frames(&steps, end_us, footage, &look);
+        let frames = plan_frames(&shots, end_us, footage, &look);
         let seconds = frames.iter().map(|frame| frame.delay_ms).sum::<u64>().div_ceil(1_000);
         if seconds > SECONDS_MAX {
             return Err(words::too_long(seconds, SECONDS_MAX));
         }
 
-        let captioned = if look.has_captions { &steps[..] } else { &[] };
-        let captions = captioned.iter().map(|step| &*step.caption);
+        let captioned = if look.has_captions { &shots[..] } else { &[] };
+        let captions = captioned.iter().map(|shot| &*shot.caption);
         Ok(Film {
             layout: FrameLayout::new(
                 look.width.unwrap_or(WIDTH),
@@ -73,7 +73,7 @@ impl Film {
                 captions,
             ),
             look,
-            steps,
+            shots,
             frames,
         })
     }
@@ -94,38 +94,38 @@ impl Film {
 
     pub(super) fn frame(&self, nth: usize) -> Option<FrameContent<'_>> {
         let frame = self.frames.get(nth)?;
-        let step = &self.steps[frame.step];
+        let shot = &self.shots[frame.shot];
         Some(FrameContent {
             position: frame.position,
-            step,
-            is_past: step.is_stop && frame.position != step.pose,
+            shot,
+            is_past: shot.is_stop && frame.position != shot.pose,
         })
     }
 }
 
-fn plan_frames(steps: &[Step], end_us: u64, footage: &Footage, look: &Look) -> Vec<Frame> {
+fn plan_frames(shots: &[Shot], end_us: u64, footage: &Footage, look: &Look) -> Vec<Frame> {
     let mut frames = Vec::new();
-    for (nth, step) in steps.iter().enumerate() {
+    for (nth, shot) in shots.iter().enumerate() {
         let frame = |position, delay_ms| Frame {
             position,
-            step: nth,
+            shot: nth,
             delay_ms,
         };
 
-        let next = steps.get(nth + 1);
-        let times = frame_times(step.at_us, next.map_or(end_us, |next| next.at_us), footage, look);
+        let next = shots.get(nth + 1);
+        let times = frame_times(shot.at_us, next.map_or(end_us, |next| next.at_us), footage, look);
         let moving = times
             .into_iter()
-            .filter(|&us| us != step.pose.us)
+            .filter(|&us| us != shot.pose.us)
             .map(|us| frame(Position::at(us), FRAME_MS));
-        let (before, mut after): (Vec<Frame>, Vec<Frame>) = moving.partition(|frame| frame.position.us < step.pose.us);
-        if next.is_none() && end_us > step.pose.us {
+        let (before, mut after): (Vec<Frame>, Vec<Frame>) = moving.partition(|frame| frame.position.us < shot.pose.us);
+        if next.is_none() && end_us > shot.pose.us {
             after.push(frame(Position::at(end_us), FRAME_MS));
         }
 
         let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
         frames.extend(before);
-        frames.push(frame(step.pose, hold_ms(step, look, moving_ms)));
+        frames.push(frame(shot.pose, hold_ms(shot, look, moving_ms)));
         frames.extend(after);
     }
     if let Some(last) = frames.last_mut() {
@@ -135,12 +135,12 @@ fn plan_frames(steps: &[Step], end_us: u64, footage: &Footage, look: &Look) -> V
     frames
 }
 
-/// How long the picture holds still at a step's pose, if the step's moving frames take `moving_ms`.
-fn hold_ms(step: &Step, look: &Look, moving_ms: u64) -> u64 {
-    let reading_ms = if look.has_captions { reading_ms(&step.text()) } else { 0 };
+/// How long the picture holds still at a shot's pose, if the shot's moving frames take `moving_ms`.
+fn hold_ms(shot: &Shot, look: &Look, moving_ms: u64) -> u64 {
+    let reading_ms = if look.has_captions { reading_ms(&shot.text()) } else { 0 };
     // A story line can be read while the picture moves. For a stop, the picture holds still for at least half of the
     // reading time.
-    let hold_ms_min = if step.is_stop { reading_ms / 2 } else { 0 };
+    let hold_ms_min = if shot.is_stop { reading_ms / 2 } else { 0 };
     reading_ms.saturating_sub(moving_ms).max(hold_ms_min).max(HOLD_MS)
 }
 

@@ -3,9 +3,9 @@
 //! A clip is an animation, and a strip is one image of numbered stills. A [`Clip`] draws both. For an animation, call
 //! [`Clip::film`] once to plan the frames, and then [`Clip::frame`] for each. A strip takes only [`Clip::strip`].
 //!
-//! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `steps` finds the
+//! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `shots` finds the
 //! moments that get a caption, and `film` fills the time between them with frames, at the director's pace.
-//! `defaults` chooses the range, `poster` draws a single step, and `strip` draws several.
+//! `defaults` chooses the range, `poster` draws a single shot, and `strip` draws several.
 //!
 //! The *reader* is the person who saves the clip.
 
@@ -14,7 +14,7 @@ mod defaults;
 mod film;
 mod poster;
 mod sequence;
-mod steps;
+mod shots;
 mod strip;
 
 use std::ops::RangeInclusive;
@@ -35,14 +35,14 @@ use crate::lesson::LinkTarget;
 use crate::session::{Player, Position, Session};
 use defaults::Script;
 use film::FrameContent;
-use steps::{Step, join_sentences};
+use shots::{Shot, join_sentences};
 
 /// A stretch of cluster time, in microseconds.
 pub type Range = RangeInclusive<u64>;
 
 /// The most stills in a strip.
 pub const STILLS_MAX: usize = 24;
-/// The number of steps before and after the default range that the reader can choose from.
+/// The number of shots before and after the default range that the reader can choose from.
 const CHOICES: usize = 30;
 /// How far a range can extend beyond the end of the history. A single seek cannot go any further.
 const AHEAD_US_MAX: u64 = 60_000_000;
@@ -66,7 +66,7 @@ pub struct Clip {
     player: Box<dyn Player>,
     example: Option<Rc<Example>>,
     /// The example's captions, or the events that led to a trace's violation.
-    stops: Vec<Step>,
+    stops: Vec<Shot>,
     /// The range to draw unless the reader chooses another.
     default_range: Range,
     /// What was on screen, and at which time.
@@ -120,7 +120,7 @@ impl Clip {
             player: session.copy(),
             example: open.map(|open| Rc::clone(&open.example)),
             stops: captioned
-                .map(|(nth, stop)| Step::of_stop(nth, stop, locale.names))
+                .map(|(nth, stop)| Shot::of_stop(nth, stop, locale.names))
                 .collect(),
             default_range: session.now_us()..=session.now_us(),
             shown_scene: Rc::clone(&scene),
@@ -129,7 +129,7 @@ impl Clip {
         }
     }
 
-    /// A clip of a trace. By default, it shows what led to the violation at the cursor, or else the steps that led up
+    /// A clip of a trace. By default, it shows what led to the violation at the cursor, or else the shots that led up
     /// to the cursor.
     pub fn of_trace(viewer: &dyn Player, locale: impl Into<Locale>) -> Clip {
         let [now_us, end_us] = viewer.time_us();
@@ -146,7 +146,7 @@ impl Clip {
             player,
             example: None,
             stops: violation
-                .map(|violation| Step::of_violation(violation, locale))
+                .map(|violation| Shot::of_violation(violation, locale))
                 .unwrap_or_default(),
             default_range: 0..=end_us,
             shown_scene: Rc::clone(&scene),
@@ -189,14 +189,14 @@ impl Clip {
         let (from, to) = self.default_range().into_inner();
         let [_, end_us] = self.player.time_us();
 
-        // Widen the default range by up to `CHOICES` steps in each direction.
+        // Widen the default range by up to `CHOICES` shots in each direction.
         let before = self.times_before(from, CHOICES);
         let after = self.times_after(to, CHOICES);
         let widened = before.first().copied().unwrap_or(from)..=after.last().copied().unwrap_or(to);
-        let steps = self.collect_steps(&widened);
+        let shots = self.collect_shots(&widened);
 
-        let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&steps))
-            .map(|step| (step.at_us, step.text()))
+        let mut choices: Vec<(u64, String)> = (self.stops.iter().chain(&shots))
+            .map(|shot| (shot.at_us, shot.text()))
             .collect();
         choices.extend([from, to].map(|us| (us, String::new())));
         let reaches_end_of_history = after.len() < CHOICES;
@@ -212,9 +212,9 @@ impl Clip {
     /// Plans the frames of a clip.
     pub fn film(&mut self, range: &Range, look: &Look) -> Result<Film, Text> {
         let footage = self.survey(range)?;
-        let steps = self.film_steps(range, look.layers);
+        let shots = self.film_shots(range, look.layers);
         let servers = self.scene_at(Position::at(*range.end())).seats();
-        Film::new(steps, *range.end(), &footage, look.clone(), servers)
+        Film::new(shots, *range.end(), &footage, look.clone(), servers)
     }
 
     /// What there is to see in a range. Fails if it is empty, ends too far beyond the history or has too many events.
@@ -240,7 +240,7 @@ impl Clip {
     pub fn frame(&mut self, film: &Film, nth: usize) -> Option<Element> {
         let FrameContent {
             position,
-            step,
+            shot,
             is_past,
         } = film.frame(nth)?;
         let still = Still {
@@ -248,17 +248,17 @@ impl Clip {
             ..self.still_settings(&film.look)
         };
         let caption = Caption {
-            spans: &step.caption,
+            spans: &shot.caption,
             is_past,
             clock: &playground_text::controls::seconds(position.us).text(self.locale),
         };
 
         // A stop's highlights and notes apply only until its caption is in the past.
-        let stop = if is_past { None } else { step.example_stop };
+        let stop = if is_past { None } else { shot.example_stop };
         let mut scene = self.scene_at_stop(position, stop);
         // A paused picture moves its messages apart, which would make them jerk from frame to frame.
         let is_moving = film.frame(nth + 1).is_some_and(|next| next.position.us != position.us);
-        let is_at_captioned_moment = position.us == step.pose.us;
+        let is_at_captioned_moment = position.us == shot.pose.us;
         Rc::make_mut(&mut scene).playing = is_moving && !is_at_captioned_moment;
         Some(sheet::frame(
             &still,
@@ -271,14 +271,14 @@ impl Clip {
 
     /// The example's title and the captions of a strip, for readers who cannot see the picture.
     pub fn description(&mut self, range: &Range) -> String {
-        let steps = self.main_steps(range);
-        self.describe(&steps)
+        let shots = self.main_shots(range);
+        self.describe(&shots)
     }
 
-    fn describe(&self, steps: &[Step]) -> String {
+    fn describe(&self, shots: &[Shot]) -> String {
         let mut captions = vec![self.title().unwrap_or_else(|| words::a_cluster().text(self.locale))];
-        captions.extend(steps.iter().take(STILLS_MAX).map(Step::text));
-        // The opening step is captioned with the title.
+        captions.extend(shots.iter().take(STILLS_MAX).map(Shot::text));
+        // The opening shot is captioned with the title.
         captions.dedup();
         join_sentences(captions, self.locale)
     }
@@ -343,14 +343,14 @@ impl Clip {
 fn link_into_example(example: &Example, start_us: u64) -> LinkTarget {
     let stops_before = example.stops.iter().take_while(|stop| stop.us < start_us).count();
     let is_at_stop = example.stops.get(stops_before).is_some_and(|stop| stop.us == start_us);
-    let (step, us) = if is_at_stop || stops_before == 0 {
+    let (stop_number, us) = if is_at_stop || stops_before == 0 {
         (stops_before + 1, None)
     } else {
         (stops_before, Some(start_us))
     };
     LinkTarget::Example {
         id: Rc::clone(&example.id),
-        step,
+        stop_number,
         us,
     }
 }

@@ -4,7 +4,7 @@
 //! with a fallback caption. A cluster that has not started would make a dull picture, so it is first run until an entry
 //! is committed.
 //!
-//! Each `stop` argument is an index into the example's stops. `Clip::stops` is a separate list of [`Step`]s, which
+//! Each `stop` argument is an index into the example's stops. `Clip::stops` is a separate list of [`Shot`]s, which
 //! refer to the example's stops by that index.
 
 use std::rc::Rc;
@@ -17,7 +17,7 @@ use playground_picture::svg::{Colors, Element};
 use playground_view::{Headline, headline};
 
 use super::calm::calm_layers;
-use super::steps::{Step, join_sentences};
+use super::shots::{Shot, join_sentences};
 use super::{Clip, Look};
 use crate::session::Position;
 
@@ -44,12 +44,12 @@ impl Clip {
         let (mut scene, now_us) = self.poster_scene(stop);
         Rc::make_mut(&mut scene).playing = false;
 
-        let step = stop.and_then(|stop| self.step_of_stop(stop));
+        let shot = stop.and_then(|stop| self.shot_of_stop(stop));
         let captions = if !look.has_captions {
             Vec::new()
-        } else if step.is_some() {
+        } else if shot.is_some() {
             // Only one caption is drawn, but the layout reserves room for any of them.
-            self.stops.iter().map(|step| step.caption.clone()).collect()
+            self.stops.iter().map(|shot| shot.caption.clone()).collect()
         } else {
             Vec::from_iter(self.fallback_caption(&scene, look.layers))
         };
@@ -59,9 +59,9 @@ impl Clip {
             choice_counts: self
                 .stops
                 .iter()
-                .map(|step| self.choice_count(step).unwrap_or(0))
+                .map(|shot| self.choice_count(shot).unwrap_or(0))
                 .collect(),
-            step: step.unwrap_or(0),
+            stop: shot.unwrap_or(0),
             still: Still {
                 colors: Colors::Flat(look.theme),
                 layers: calm_layers(look.layers, &scene),
@@ -72,9 +72,9 @@ impl Clip {
         }
     }
 
-    /// The index in `self.stops` of the step that shows one of the example's stops.
-    fn step_of_stop(&self, stop: usize) -> Option<usize> {
-        self.stops.iter().position(|step| step.example_stop == Some(stop))
+    /// The index in `self.stops` of the shot that shows one of the example's stops.
+    fn shot_of_stop(&self, stop: usize) -> Option<usize> {
+        self.stops.iter().position(|shot| shot.example_stop == Some(stop))
     }
 
     /// The index of the stop that was on screen, or that the example was playing toward.
@@ -100,7 +100,7 @@ impl Clip {
             && let Some(example) = &self.example
             && let Some(example_stop) = example.stops.get(nth)
         {
-            let position = Step::of_stop(nth, example_stop, self.locale.names).pose;
+            let position = Shot::of_stop(nth, example_stop, self.locale.names).pose;
             return (self.scene_at_stop(position, stop), position.us);
         }
 
@@ -116,9 +116,9 @@ impl Clip {
         (scene, self.shown_us)
     }
 
-    /// The number of answers, if a step's caption asks a multiple-choice question.
-    fn choice_count(&self, step: &Step) -> Option<usize> {
-        let stop = self.example.as_ref()?.stops.get(step.example_stop?)?;
+    /// The number of answers, if a shot's caption asks a multiple-choice question.
+    fn choice_count(&self, shot: &Shot) -> Option<usize> {
+        let stop = self.example.as_ref()?.stops.get(shot.example_stop?)?;
         let (choices, _) = stop.choices()?;
         Some(choices.len())
     }

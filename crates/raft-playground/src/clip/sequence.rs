@@ -189,13 +189,13 @@ impl Clip {
         let stops_in_diagram = subject.stops();
 
         // The description covers these stops even if their captions are not drawn.
-        let mut steps = Vec::new();
-        for step in &self.stops {
+        let mut shots = Vec::new();
+        for shot in &self.stops {
             if stops_in_diagram
                 .iter()
-                .any(|&(index, _)| step.example_stop == Some(index))
+                .any(|&(index, _)| shot.example_stop == Some(index))
             {
-                steps.push(step.clone());
+                shots.push(shot.clone());
             }
         }
 
@@ -208,7 +208,7 @@ impl Clip {
 
         let words = Words {
             title: &self.title().unwrap_or_default(),
-            description: &self.describe(&steps),
+            description: &self.describe(&shots),
             captions: &captions,
         };
         draw_image(subject, &words, look.width.unwrap_or(WIDTH), Colors::Flat(look.theme))

@@ -1,6 +1,6 @@
 //! Chooses the moments for a strip.
 //!
-//! The other steps come from the events of the history.
+//! The other shots come from the events of the history.
 
 use playground_model::{Layers, Scene};
 use playground_picture::svg::Element;
@@ -8,26 +8,26 @@ use playground_picture::{poster, strip};
 use playground_text::{Text, share as words};
 
 use super::calm::calm_layers;
-use super::steps::Step;
+use super::shots::Shot;
 use super::{Clip, Look, Range, STILLS_MAX};
 
 impl Clip {
-    /// Draws a strip with one numbered still per step.
+    /// Draws a strip with one numbered still per shot.
     pub fn strip(&mut self, range: &Range, look: &Look) -> Result<Element, Text> {
         // The survey only serves to reject a range that is empty, too far ahead or too busy.
         self.survey(range)?;
         if look.is_sequence {
             return Ok(self.sequence_of_range(range, look));
         }
-        let mut steps = self.main_steps(range);
-        if steps.first().is_none_or(|first| !first.is_stop) {
-            steps.insert(0, self.opening_step(range, look.layers));
+        let mut shots = self.main_shots(range);
+        if shots.first().is_none_or(|first| !first.is_stop) {
+            shots.insert(0, self.opening_shot(range, look.layers));
         }
-        // The last step's picture may not show all of its consequences yet.
-        if let Some(last) = steps.last_mut().filter(|last| !last.is_stop) {
+        // The last shot's picture may not show all of its consequences yet.
+        if let Some(last) = shots.last_mut().filter(|last| !last.is_stop) {
             last.pose.us = last.pose.us.max(*range.end());
         }
-        self.draw_strip(&steps, None, look, |layers, _| layers)
+        self.draw_strip(&shots, None, look, |layers, _| layers)
     }
 
     /// Draws a strip of exactly the example's captions, however far apart they are.
@@ -41,23 +41,23 @@ impl Clip {
 
     fn draw_strip(
         &mut self,
-        steps: &[Step],
+        shots: &[Shot],
         heading: Option<&str>,
         look: &Look,
         layers_for: fn(Layers, &Scene) -> Layers,
     ) -> Result<Element, Text> {
-        if steps.len() > STILLS_MAX {
-            return Err(words::too_many_stills(steps.len() as u64, STILLS_MAX as u64));
+        if shots.len() > STILLS_MAX {
+            return Err(words::too_many_stills(shots.len() as u64, STILLS_MAX as u64));
         }
-        let panels: Vec<strip::Panel> = steps
+        let panels: Vec<strip::Panel> = shots
             .iter()
-            .map(|step| (step, self.scene_at_stop(step.pose, step.example_stop)))
-            .map(|(step, scene)| strip::Panel {
+            .map(|shot| (shot, self.scene_at_stop(shot.pose, shot.example_stop)))
+            .map(|(shot, scene)| strip::Panel {
                 layers: layers_for(look.layers, &scene),
                 scene,
-                now_us: step.pose.us,
+                now_us: shot.pose.us,
                 caption: if look.has_captions {
-                    step.caption.clone()
+                    shot.caption.clone()
                 } else {
                     Vec::new()
                 },
@@ -69,7 +69,7 @@ impl Clip {
             panels,
             width,
             heading,
-            &self.describe(steps),
+            &self.describe(shots),
         ))
     }
 }

@@ -21,7 +21,7 @@ const GLANCE_SECONDS: f64 = 0.55;
 const WAIT_SECONDS: f64 = 1.2;
 /// A short wait plays this many times faster than a quiet cluster.
 const WAIT_SPEEDUP: f64 = 2.0;
-const STEP_SECONDS_MIN: f64 = 1.2;
+const SECONDS_TO_STOP_MIN: f64 = 1.2;
 /// Cues up to this many glances before something new lead to it: a round trip, with its disk writes.
 const LEAD_IN_GLANCES: u64 = 3;
 const OPEN_ENDED_PATIENCE: u32 = 3;
@@ -120,7 +120,7 @@ impl<'a> Attention<'a> {
             Demand {
                 from_us,
                 to_us: stop_us,
-                seconds: STEP_SECONDS_MIN,
+                seconds: SECONDS_TO_STOP_MIN,
             },
             // Brake for the stop as for any event.
             Demand {

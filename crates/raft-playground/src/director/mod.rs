@@ -23,7 +23,7 @@ use attention::Attention;
 use subtitle::READING_US;
 
 /// The longest that the way to a stop may take.
-const STEP_SECONDS_MAX: f64 = 14.0;
+const SECONDS_TO_STOP_MAX: f64 = 14.0;
 /// Repetitions are hurried until a step takes at most this share of its limit.
 const COMFORTABLE_SHARE: f64 = 0.8;
 /// The ways to hurry, mildest first: the reader's patience, and the share of their time that waits and rests keep.
@@ -82,7 +82,7 @@ impl Director {
         self.played_us = 0;
         (self.pace, self.review_us) = match brief.stop_us {
             Some(stop_us) => {
-                let seconds_max = (STEP_SECONDS_MAX - self.spent_seconds).max(1.0);
+                let seconds_max = (SECONDS_TO_STOP_MAX - self.spent_seconds).max(1.0);
                 (
                     pace_to_stop(&footage, brief.layers, now_us, stop_us, seconds_max),
                     stop_us,

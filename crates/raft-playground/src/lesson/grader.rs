@@ -120,7 +120,7 @@ impl Grader {
     fn find_linked_puzzle(&mut self, fragment: &str) -> Option<Rc<Example>> {
         let target = target_of(fragment)?;
         // Examples count too, because a link to a step of the solution names the puzzle as an example.
-        let (id, _step) = target.example()?;
+        let (id, _) = target.example()?;
         self.find_example(id).filter(|example| example.puzzle().is_some())
     }
 

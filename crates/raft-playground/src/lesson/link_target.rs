@@ -22,8 +22,8 @@ pub enum LinkTarget {
     Example {
         id: Rc<str>,
         /// Counted from 1.
-        step: usize,
-        /// A time after `step`, in microseconds.
+        stop_number: usize,
+        /// A time after `stop_number`, in microseconds.
         us: Option<u64>,
     },
     Puzzle {
@@ -50,44 +50,49 @@ impl LinkTarget {
             if follows_example {
                 // Link to the last caption reached, or to the first if none has been. The exact time is added unless
                 // the example is at a stop or playing toward the next one.
-                let step = open.reached.max(1);
+                let stop_number = open.reached.max(1);
                 let needs_time = !open.is_at_stop && !open.is_running;
                 let us = needs_time.then(|| session.now_us());
-                return LinkTarget::Example { id, step, us };
+                return LinkTarget::Example { id, stop_number, us };
             }
         }
         LinkTarget::Recording(session.code().into())
     }
 
     /// The target for exactly one of an example's captions.
-    pub(super) fn step(id: &Rc<str>, step: usize) -> LinkTarget {
+    pub(super) fn at_stop(id: &Rc<str>, stop_number: usize) -> LinkTarget {
         LinkTarget::Example {
             id: id.clone(),
-            step,
+            stop_number,
             us: None,
         }
     }
 
-    /// The ID of the target's example or puzzle, and the step.
+    /// The ID of the target's example or puzzle, and the stop's number.
     pub fn example(&self) -> Option<(&Rc<str>, usize)> {
         match self {
             LinkTarget::Recording(_) => None,
-            LinkTarget::Example { id, step, .. } => Some((id, *step)),
+            LinkTarget::Example { id, stop_number, .. } => Some((id, *stop_number)),
             LinkTarget::Puzzle { id, .. } => Some((id, 1)),
         }
     }
 
     /// The zero-based index of the target's caption, if it can be reached without reopening the example that is open.
     pub(super) fn stop_in(&self, open: &OpenExample) -> Option<usize> {
-        let LinkTarget::Example { id, step, us: None } = self else {
+        let LinkTarget::Example {
+            id,
+            stop_number,
+            us: None,
+        } = self
+        else {
             return None;
         };
         if *id != open.example.id || open.kind == ExampleKind::Tour {
             return None;
         }
-        // A step beyond the example's end means its last stop.
-        let step = (*step).min(open.example.stops.len());
-        Some(step.saturating_sub(1))
+        // A number beyond the example's end means its last stop.
+        let stop_number = (*stop_number).min(open.example.stops.len());
+        Some(stop_number.saturating_sub(1))
     }
 
     /// Parses what [`Display`](fmt::Display) writes. Only URL-safe characters are accepted.
@@ -111,16 +116,16 @@ impl LinkTarget {
 }
 
 /// Parses an example's ID, its `step=N` part and its optional `at=MICROSECONDS` part. Step 0 is read as step 1.
-fn read_example(id: &str, step_part: &str, time_part: Option<&str>) -> Option<LinkTarget> {
+fn read_example(id: &str, stop_part: &str, time_part: Option<&str>) -> Option<LinkTarget> {
     let id = url_safe(id)?;
-    let step: usize = step_part.strip_prefix("step=")?.parse().ok()?;
+    let stop_number: usize = stop_part.strip_prefix("step=")?.parse().ok()?;
     let us = match time_part {
         Some(part) => Some(part.strip_prefix("at=")?.parse().ok()?),
         None => None,
     };
     Some(LinkTarget::Example {
         id,
-        step: step.max(1),
+        stop_number: stop_number.max(1),
         us,
     })
 }
@@ -146,8 +151,8 @@ impl fmt::Display for LinkTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             LinkTarget::Recording(code) => f.write_str(code),
-            LinkTarget::Example { id, step, us } => {
-                write!(f, "example={id}&step={step}")?;
+            LinkTarget::Example { id, stop_number, us } => {
+                write!(f, "example={id}&step={stop_number}")?;
                 if let Some(us) = us {
                     write!(f, "&at={us}")?;
                 }

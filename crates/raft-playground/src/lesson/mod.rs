@@ -102,7 +102,7 @@ impl Moment {
 
     /// The script of this moment's example or puzzle, if it is a custom one.
     fn custom_script(&self) -> Option<String> {
-        let (id, _step) = self.target.example()?;
+        let (id, _) = self.target.example()?;
         example_text(id)
     }
 
@@ -141,7 +141,10 @@ impl Moment {
 impl Lesson {
     /// A built-in lesson. It has no text of its own, so it follows the reader's language.
     pub fn of_course(course: &Chapter) -> Lesson {
-        let targets = course.examples.iter().map(|example| LinkTarget::step(&example.id, 1));
+        let targets = course
+            .examples
+            .iter()
+            .map(|example| LinkTarget::at_stop(&example.id, 1));
         Lesson {
             moments: targets.map(Moment::at).collect(),
             ..Lesson::default()

@@ -122,7 +122,7 @@ impl LessonProgress {
             MomentState::Left
         };
         let back_to = match open {
-            Some(open) if open.is_at_stop && !open.is_attempt() => LinkTarget::step(&open.example.id, open.reached),
+            Some(open) if open.is_at_stop && !open.is_attempt() => LinkTarget::at_stop(&open.example.id, open.reached),
             _ => self.back_to.clone(),
         };
         let has_changed = state != self.state || back_to != self.back_to;

@@ -54,9 +54,9 @@ impl Navigation {
         }
     }
 
-    /// Navigates to a step of the open example. Step 0, before any caption has been reached, counts as step 1.
-    fn seek_step(step: usize) -> Navigation {
-        Navigation::Act(Action::GoToStop(step.saturating_sub(1)))
+    /// Navigates to a stop of the open example. Number 0, before any caption has been reached, counts as 1.
+    fn seek_stop_number(stop_number: usize) -> Navigation {
+        Navigation::Act(Action::GoToStop(stop_number.saturating_sub(1)))
     }
 
     /// Navigates to an example's first caption.
@@ -189,34 +189,34 @@ impl Remote<'_> {
         let may_continue = example.puzzle().is_none_or(|puzzle| puzzle.has_solution);
         if may_continue && *reached < example.stops.len() {
             return Some(NextCaption {
-                target: LinkTarget::step(&example.id, reached + 1),
+                target: LinkTarget::at_stop(&example.id, reached + 1),
                 navigation: Navigation::Act(Action::NextStop),
             });
         }
         let with_rule = example.with_rule.clone()?;
         Some(NextCaption {
-            target: LinkTarget::step(&with_rule.id, 1),
+            target: LinkTarget::at_stop(&with_rule.id, 1),
             navigation: Navigation::start_of(with_rule),
         })
     }
 
-    /// Navigates to the previous caption. `moment_start` is the example and step at which the lesson's current moment
+    /// Navigates to the previous caption. `moment_start` is the example and stop at which the lesson's current moment
     /// begins, and the key never goes back beyond it.
     fn previous_caption(&self, moment_start: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
         let open = self.steppable_example()?;
-        let (first_step, moment_begins_here) = match moment_start {
-            Some((id, step)) if *id == open.example.id => (step, true),
+        let (first_number, moment_begins_here) = match moment_start {
+            Some((id, stop_number)) if *id == open.example.id => (stop_number, true),
             _ => (1, false),
         };
 
         // On the way to the next caption, going back returns to the caption that was just left.
-        let step = if open.is_running {
+        let stop_number = if open.is_running {
             open.reached
         } else {
             open.reached.saturating_sub(1)
         };
-        if step >= first_step {
-            return Some(Navigation::seek_step(step));
+        if stop_number >= first_number {
+            return Some(Navigation::seek_stop_number(stop_number));
         }
         if moment_begins_here {
             return None;
@@ -228,7 +228,7 @@ impl Remote<'_> {
     /// Returns to the last caption that the class saw before it left the example.
     fn back_to_example(&self) -> Option<Navigation> {
         let open = self.open.filter(|open| open.has_left && self.has_audience)?;
-        Some(Navigation::seek_step(open.reached))
+        Some(Navigation::seek_stop_number(open.reached))
     }
 
     /// Opens the library's next example, or the tour at the end of a course.
@@ -253,16 +253,16 @@ impl Remote<'_> {
     }
 
     /// The last caption of the moment that begins at `target`, given that the next moment begins at `next`. If they
-    /// begin at steps 2 and 5 of one example, that is step 4. Returns `None` if the moment has no caption after its
+    /// begin at stops 2 and 5 of one example, that is stop 4. Returns `None` if the moment has no caption after its
     /// first, or is not in one of the library's examples.
     fn end_of_moment(&self, target: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
-        let (id, first_step) = target.example()?;
+        let (id, first_number) = target.example()?;
         let example = self.library?.find(id)?;
 
-        // The captions of the example and then its variant, as an ID and a step, from the moment's first one on.
+        // The captions of the example and then its variant, as an ID and a number, from the moment's first one on.
         let parts = [Some(&example), example.with_rule.as_ref()].into_iter().flatten();
-        let captions = parts.flat_map(|part| (1..=part.stops.len()).map(|step| (&part.id, step)));
-        let mut captions = captions.skip(first_step - 1);
+        let captions = parts.flat_map(|part| (1..=part.stops.len()).map(|stop_number| (&part.id, stop_number)));
+        let mut captions = captions.skip(first_number - 1);
         let first_caption = captions.next()?;
         if next.example() == Some(first_caption) {
             return None;
@@ -272,9 +272,9 @@ impl Remote<'_> {
         // begins after the caption, which then still belongs to this moment.
         let is_next_between_captions = matches!(next, LinkTarget::Example { us: Some(_), .. });
         let mut last = None;
-        for (id, step) in captions {
-            let caption = Some(LinkTarget::step(id, step));
-            if next.example() == Some((id, step)) {
+        for (id, stop_number) in captions {
+            let caption = Some(LinkTarget::at_stop(id, stop_number));
+            if next.example() == Some((id, stop_number)) {
                 return if is_next_between_captions { caption } else { last };
             }
             last = caption;

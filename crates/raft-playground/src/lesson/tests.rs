@@ -80,9 +80,9 @@ impl Class {
                 self.session.keep_for_undo(before);
             }
             Some(Navigation::Open(target)) => {
-                let (id, step) = target.example().unwrap();
+                let (id, stop_number) = target.example().unwrap();
                 if let Some(example) = self.library.find(id) {
-                    let stop = step - 1;
+                    let stop = stop_number - 1;
                     self.session.update(Action::OpenExample { example, stop });
                 }
             }
@@ -150,8 +150,8 @@ fn lesson(targets: &[LinkTarget]) -> Lesson {
 }
 
 /// A moment at one of an example's captions, counted from 1.
-fn step(id: &str, step: usize) -> LinkTarget {
-    LinkTarget::step(&id.into(), step)
+fn at_stop(id: &str, stop_number: usize) -> LinkTarget {
+    LinkTarget::at_stop(&id.into(), stop_number)
 }
 
 /// A moment from the teacher's own cluster, in which this server has crashed.
@@ -175,7 +175,7 @@ fn sample_lesson() -> Lesson {
     };
     let between = LinkTarget::Example {
         id: "roles".into(),
-        step: 2,
+        stop_number: 2,
         us: Some(123_456),
     };
     let mut lesson = lesson(&[LinkTarget::Recording(CODE.into()), between, puzzle]);

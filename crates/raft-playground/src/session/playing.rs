@@ -92,7 +92,7 @@ impl Session {
         self.example.open().and_then(ActiveExample::run_target)
     }
 
-    pub(super) fn finish_step(&mut self) {
+    pub(super) fn skip_to_stop(&mut self) {
         if let Some(target) = self.run_target() {
             self.pause_at_stop_before(target);
         }

@@ -26,7 +26,7 @@ fn lesson_of(target: LinkTarget) -> Lesson {
 fn lesson_at_second_step(id: &str) -> Lesson {
     lesson_of(LinkTarget::Example {
         id: id.into(),
-        step: 2,
+        stop_number: 2,
         us: None,
     })
 }

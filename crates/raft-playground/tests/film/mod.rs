@@ -182,16 +182,16 @@ fn a_step_can_be_replayed_slowed_down_and_finished_at_once() {
         "{normal:?}"
     );
     assert_eq!(
-        watch_after(&mut session, Action::ReplayStep).subtitles,
+        watch_after(&mut session, Action::ReplayToStop).subtitles,
         normal.subtitles
     );
 
     session.update(Action::Slower);
-    let slow = watch_after(&mut session, Action::ReplayStep);
+    let slow = watch_after(&mut session, Action::ReplayToStop);
     assert!((slow.seconds - 2.0 * normal.seconds).abs() < 0.1);
 
     session.update(Action::SetSlowdown { milli: 10_000 });
-    session.update(Action::ReplayStep);
+    session.update(Action::ReplayToStop);
     let from_us = session.now_us();
     session.tick(100_000);
     assert_eq!(session.now_us() - from_us, 10_000);
@@ -202,7 +202,7 @@ fn a_step_can_be_replayed_slowed_down_and_finished_at_once() {
 #[test]
 fn a_crash_is_seen_even_if_the_server_restarts_at_once() {
     let mut session = at_stop("persist-vote", 0);
-    session.update(Action::ReplayStep);
+    session.update(Action::ReplayToStop);
     watch(&mut session, |scene, _| scene.situation.down == [3]);
     let down = watch(&mut session, |scene, _| scene.situation.down.is_empty());
     assert!(down.seconds > 0.7, "{down:?}");
@@ -223,7 +223,7 @@ fn a_cause_is_told_before_its_effect() {
 #[test]
 fn a_crash_during_a_replay_keeps_the_readers_step() {
     let mut session = at_stop("partition", 2);
-    session.update(Action::ReplayStep);
+    session.update(Action::ReplayToStop);
     session.update(Action::Toggle { server: 4 });
     assert_eq!(session.scene().example.as_ref().unwrap().reached, 3);
 }

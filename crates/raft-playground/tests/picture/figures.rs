@@ -329,12 +329,12 @@ fn the_header_says_what_the_image_shows() {
     let script = script_with_image_heading();
     let poster = image_heading(&script).unwrap();
     assert_eq!(poster.line, 3);
-    assert_eq!(poster.step, Some(2));
+    assert_eq!(poster.stop_number, Some(2));
 
     // Setting the heading again replaces it.
     let strip = image_heading(&with_heading(&script, "image", "Strip")).unwrap();
     assert_eq!(strip.line, 3);
-    assert_eq!(strip.step, None);
+    assert_eq!(strip.stop_number, None);
 }
 
 #[test]

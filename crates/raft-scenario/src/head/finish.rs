@@ -1,4 +1,4 @@
-//! Builds the scenario from its header and its steps, once all lines have been parsed.
+//! Builds the scenario from its header and its blocks, once all lines have been parsed.
 //!
 //! This is also where errors that involve the whole text are found, such as a missing title or conflicting settings.
 
@@ -11,10 +11,10 @@ use crate::attempts::UnspecifiedSettings;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::newcomers;
 use crate::setting::Setting;
-use crate::{Scenario, ScriptStep, When};
+use crate::{Block, Scenario, When};
 use raft_sim::{Config, ConfigError, ZonesError};
 
-/// How long a step waits, in microseconds, unless the scenario says otherwise.
+/// How long a block waits, in microseconds, unless the scenario says otherwise.
 const DEFAULT_WAIT_US_MAX: u64 = 5_000_000;
 const DEFAULT_SEED: u64 = 1;
 /// Where an error is reported if no particular line is to blame.
@@ -22,8 +22,8 @@ const FIRST_LINE: usize = 1;
 
 impl Head {
     /// Builds the scenario. Its script begins with the settings of single servers and links, then the election that
-    /// `leader:` asks for, and then the author's steps.
-    pub(crate) fn finish(self, mut script: Vec<ScriptStep>, last_line: usize) -> Result<Scenario, ParseError> {
+    /// `leader:` asks for, and then the author's blocks.
+    pub(crate) fn finish(self, mut script: Vec<Block>, last_line: usize) -> Result<Scenario, ParseError> {
         let (mut config, has_chosen_terms) = self.build_config()?;
         let unspecified = self.unspecified_settings();
         let no_title = || ParseError::missing(FIRST_LINE, grammar::title(), hints::add_title());
@@ -35,21 +35,21 @@ impl Head {
                 return Err(ParseError::missing(last_line, grammar::script(), hints::add_step()));
             }
             // Initial logs or an initial leader are worth looking at even without a script.
-            script.push(empty_step_at_start(last_line, String::new()));
+            script.push(empty_block_at_start(last_line, String::new()));
         }
 
         config.manual_timeouts = self.manual_timeouts;
         let unplaced = newcomers::assign_zones(&self.placements, &script, &mut config.zones)?;
 
-        // Prepend the opening: the steps that elect the server named by `leader:`.
+        // Prepend the opening: the blocks that elect the server named by `leader:`.
         if let Some(opening) = &self.opening {
             check_server_exists(opening.leader.0, opening.line, &config)?;
-            script.splice(..0, opening.steps(&config, &self.initial_actions));
+            script.splice(..0, opening.blocks(&config, &self.initial_actions));
         }
 
         // Prepend the settings of single servers and links, so that they already apply to that election.
         if let Some((line, text, _)) = self.initial_actions.first() {
-            let mut first = empty_step_at_start(*line, text.clone());
+            let mut first = empty_block_at_start(*line, text.clone());
             first.actions = self.initial_actions;
             script.insert(0, first);
         }
@@ -152,9 +152,9 @@ impl Head {
     }
 }
 
-/// A step at time zero that has no actions yet. `line` and `text` are the source line that it is attributed to.
-fn empty_step_at_start(line: usize, text: String) -> ScriptStep {
-    ScriptStep {
+/// A block at time zero that has no actions yet. `line` and `text` are the source line that it is attributed to.
+fn empty_block_at_start(line: usize, text: String) -> Block {
+    Block {
         line,
         text,
         when: When::At(Instant(0)),

@@ -8,7 +8,7 @@ use playground_text::{grammar, hints};
 use super::partial_text::PartialText;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::task::Task;
-use crate::{Puzzle, ScriptAction, ScriptStep};
+use crate::{Block, Puzzle, ScriptAction};
 
 #[derive(Default)]
 pub(super) struct PuzzleLines {
@@ -26,7 +26,7 @@ pub(super) struct PuzzleLines {
 
 impl PuzzleLines {
     /// Builds the puzzle and attaches its task to the script's first caption. `None` if the scenario is not a puzzle.
-    pub(super) fn finish(self, script: &mut [ScriptStep], last_line: usize) -> Result<Option<Puzzle>, ParseError> {
+    pub(super) fn finish(self, script: &mut [Block], last_line: usize) -> Result<Option<Puzzle>, ParseError> {
         let hint = self.hint.into_localized();
         let learned = self.learned.into_localized();
         let has_lines = self.task != Task::default() || self.idea != Task::default() || self.moves.is_some();
@@ -52,7 +52,7 @@ impl PuzzleLines {
             idea: self.idea,
         };
         check_no_caption_has_goals(script)?;
-        for (_, _, action) in script.iter_mut().flat_map(|step| &mut step.actions) {
+        for (_, _, action) in script.iter_mut().flat_map(|block| &mut block.actions) {
             if let ScriptAction::Say(caption) = action {
                 caption.task = self.task;
                 break;
@@ -63,8 +63,8 @@ impl PuzzleLines {
 }
 
 /// A puzzle's goals all belong in its header.
-fn check_no_caption_has_goals(script: &[ScriptStep]) -> Result<(), ParseError> {
-    for (line, caption) in script.iter().flat_map(ScriptStep::captions) {
+fn check_no_caption_has_goals(script: &[Block]) -> Result<(), ParseError> {
+    for (line, caption) in script.iter().flat_map(Block::captions) {
         if !caption.task.goals.is_empty() {
             let error = ParseError::in_line(line, ParseErrorKind::Repeated(grammar::goal()));
             return Err(error.with_hint(hints::move_up()));
@@ -74,8 +74,8 @@ fn check_no_caption_has_goals(script: &[ScriptStep]) -> Result<(), ParseError> {
 }
 
 /// Checks that a puzzle without a solution has a task, and that no moves or captions follow it.
-fn check_ends_with_task(script: &[ScriptStep], last_line: usize) -> Result<(), ParseError> {
-    let actions = script.iter().flat_map(|step| &step.actions);
+fn check_ends_with_task(script: &[Block], last_line: usize) -> Result<(), ParseError> {
+    let actions = script.iter().flat_map(|block| &block.actions);
     let mut actions = actions.skip_while(|(.., action)| !matches!(action, ScriptAction::Say(_)));
     let task_caption = actions.next();
     if task_caption.is_none() {

@@ -52,10 +52,10 @@ pub(super) fn parse_within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseE
 }
 
 /// Gives a better error for a line that is not an instruction but belongs in the header, such as "servers: 3" after the
-/// first step. Returns `None` for any other line.
+/// first block. Returns `None` for any other line.
 fn late_header_error(start: Line<'_>) -> Option<ParseError> {
     let start = start.quiet_copy();
-    let error = || start.error(ParseErrorKind::AfterFirstStep).with_hint(hints::move_up());
+    let error = || start.error(ParseErrorKind::AfterFirstBlock).with_hint(hints::move_up());
     let mut end = start;
     let Ok(Some((setting, servers))) = Setting::parse(&mut end) else {
         return begins_with_heading(start).then(error);

@@ -1,18 +1,18 @@
-//! Parses an indented line. Depending on the line above, it continues a header's text, a caption or a step.
+//! Parses an indented line. Depending on the line above, it continues a header's text, a caption or a block.
 //!
 //! ```text
 //! at 50 ms:
-//!     say: The leader is      continues the step, and begins a caption
+//!     say: The leader is      continues the block, and begins a caption
 //!         about to crash.     continues the caption, because it is indented more deeply
-//!     crash S1                continues the step
+//!     crash S1                continues the block
 //! ```
 
 use playground_text::hints;
 
 use super::Parser;
 use super::action::parse_action;
+use super::block::{OpenCaption, add_actions};
 use super::prose::{ActionLikeness, check_continuation, check_no_action, continue_text, is_certainly_script};
-use super::step::{OpenCaption, add_actions};
 use crate::ScriptAction;
 use crate::caption::CaptionLine;
 use crate::error::{ParseError, ParseErrorKind};
@@ -41,12 +41,12 @@ impl Parser {
                 if is_clearly_deeper || (looks_deeper && ActionLikeness::of(line).is_none()) {
                     self.continue_caption(line, is_chinese, is_clearly_deeper)
                 } else {
-                    self.continue_step(line, indentation)
+                    self.continue_block(line, indentation)
                 }
             }
-            Continuation::Step => self.continue_step(line, indentation),
+            Continuation::Block => self.continue_block(line, indentation),
             Continuation::Mistake => self.recover_from_mistake(line),
-            // A header line or a step is indented by accident, or there is nothing to continue.
+            // A header line or a block is indented by accident, or there is nothing to continue.
             Continuation::Text(_) | Continuation::Nothing => {
                 let error = line.error(ParseErrorKind::Indented);
                 Err(error.with_hint(hints::unindent()))
@@ -61,8 +61,8 @@ impl Parser {
         is_chinese: bool,
         is_clearly_deeper: bool,
     ) -> Result<(), ParseError> {
-        let step = self.script.last_mut().expect("there is a step");
-        if let Some((_, _, ScriptAction::Say(caption))) = step.actions.last_mut() {
+        let block = self.script.last_mut().expect("there is a block");
+        if let Some((_, _, ScriptAction::Say(caption))) = block.actions.last_mut() {
             let text = caption.words_mut(is_chinese);
             check_continuation(text, line, is_clearly_deeper)?;
             check_no_action(line, ActionLikeness::Instruction)?;
@@ -71,28 +71,28 @@ impl Parser {
         Ok(())
     }
 
-    /// Adds the line's actions to the last step, and records whether the next line can continue a caption.
-    fn continue_step(&mut self, mut line: Line<'_>, indentation: Indentation) -> Result<(), ParseError> {
+    /// Adds the line's actions to the last block, and records whether the next line can continue a caption.
+    fn continue_block(&mut self, mut line: Line<'_>, indentation: Indentation) -> Result<(), ParseError> {
         let is_sequence = self.head.presentation.shows_sequence();
-        let step = self.script.last_mut().expect("there is a step");
-        self.continuation = match add_actions(&mut line, step, is_sequence)? {
+        let block = self.script.last_mut().expect("there is a block");
+        self.continuation = match add_actions(&mut line, block, is_sequence)? {
             Some(OpenCaption { is_chinese }) => Continuation::Caption {
                 indentation,
                 is_chinese,
             },
-            None => Continuation::Step,
+            None => Continuation::Block,
         };
         Ok(())
     }
 
     /// Handles a line below one that had an error. If this line is an action or a caption, the faulty line was probably
-    /// meant to begin a step. Beginning one here lets the parser check the rest of that step.
+    /// meant to begin a block. Beginning one here lets the parser check the rest of that block.
     fn recover_from_mistake(&mut self, mut line: Line<'_>) -> Result<(), ParseError> {
         let is_sequence = self.head.presentation.shows_sequence();
         let mut lookahead = line;
         let is_action = parse_action(&mut lookahead).is_ok();
         if is_action || CaptionLine::parse(&mut line, is_sequence)?.is_some() {
-            self.begin_step(line);
+            self.begin_block(line);
         }
         Ok(())
     }

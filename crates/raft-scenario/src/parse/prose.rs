@@ -156,13 +156,13 @@ fn swallowed_action_error(action: Line<'_>) -> ParseError {
     )))
 }
 
-/// Whether an indented line is a complete header line or step, so that it cannot be meant to continue a header's text.
+/// Whether an indented line is a complete header line or block, so that it cannot be meant to continue a header's text.
 pub(super) fn is_certainly_script(line: Line<'_>) -> bool {
     let is_setting = is_whole_setting(line);
     let is_title = begins_title(line);
     let is_header = is_single_line_header(line);
-    let step_body = after_step_trigger(line);
-    is_setting || is_title || is_header || step_body.is_some_and(is_empty_or_action)
+    let block_body = after_block_trigger(line);
+    is_setting || is_title || is_header || block_body.is_some_and(is_empty_or_action)
 }
 
 /// Whether the line is a setting like "servers: 3", with nothing after it.
@@ -184,8 +184,8 @@ fn is_single_line_header(line: Line<'_>) -> bool {
     matches!(continuation, Some(Continuation::Nothing)) && !line.rest_as_written().contains(SENTENCE_ENDS)
 }
 
-/// If the line begins like a step, as in "at 5 ms:", returns a cursor after the colon.
-fn after_step_trigger(line: Line<'_>) -> Option<Line<'_>> {
+/// If the line begins like a block, as in "at 5 ms:", returns a cursor after the colon.
+fn after_block_trigger(line: Line<'_>) -> Option<Line<'_>> {
     let mut ahead = line.quiet_copy();
     let has_trigger = matches!(When::parse(&mut ahead), Ok(Some(_))) && ahead.accept_sign(":");
     has_trigger.then_some(ahead)

@@ -1,4 +1,4 @@
-//! Parses the beginning of a step: its trigger, like "at 5 ms" or "when S1 leads", and the colon after it.
+//! Parses the beginning of a block: its trigger, like "at 5 ms" or "when S1 leads", and the colon after it.
 
 use playground_text::grammar;
 use raft_core::Instant;
@@ -11,7 +11,7 @@ use crate::line::Line;
 use crate::lists::one_of_or_end;
 
 impl When {
-    /// Parses a trigger. Returns `None` if the line does not begin a step.
+    /// Parses a trigger. Returns `None` if the line does not begin a block.
     pub(super) fn parse(line: &mut Line<'_>) -> Result<Option<When>, ParseError> {
         // An absolute time, which can also count the simulator's steps: "at 5 ms after 12 steps".
         if line.accept("at") && !line.accept_sign("+") {
@@ -43,7 +43,7 @@ fn parse_awaited_conditions(line: &mut Line<'_>) -> Result<When, ParseError> {
 }
 
 /// Skips the colon after a trigger. If it is missing and an action follows, the error shows the corrected line.
-pub(super) fn expect_colon_of_step(line: &mut Line<'_>) -> Result<(), ParseError> {
+pub(super) fn expect_colon_of_block(line: &mut Line<'_>) -> Result<(), ParseError> {
     if line.accept_sign(":") {
         return Ok(());
     }

@@ -14,7 +14,7 @@ use super::runner::ScriptRunner;
 use super::waiting::Checkpoint;
 use crate::opening::{Opening, WAIT_US_MAX};
 use crate::tally::Epoch;
-use crate::{Condition, Defeat, FailureKind, ScriptStep, ServerSelector, ServerState, When};
+use crate::{Block, Condition, Defeat, FailureKind, ServerSelector, ServerState, When};
 
 /// How often a campaign that has led nowhere is repeated.
 const RETRIES_MAX: u32 = 6;
@@ -25,8 +25,8 @@ pub(super) struct RunningOpening {
     /// The state at the start of the current wait.
     checkpoint: Option<Box<Checkpoint>>,
     retries: u32,
-    /// While waiting out a threat to the winner: the step that waited for its victory.
-    victory: Option<ScriptStep>,
+    /// While waiting out a threat to the winner: the block that waited for its victory.
+    victory: Option<Block>,
 }
 
 impl RunningOpening {
@@ -69,13 +69,8 @@ impl ScriptRunner {
         self.opening.as_mut().expect("the opening is running").checkpoint = Some(self.save_checkpoint());
     }
 
-    /// Ends one of the opening's `when`s, which began with `epoch`. Returns the steps to run next.
-    pub(super) fn end_opening_wait(
-        &mut self,
-        step: &ScriptStep,
-        conditions: &[Condition],
-        epoch: Epoch,
-    ) -> Vec<ScriptStep> {
+    /// Ends one of the opening's `when`s, which began with `epoch`. Returns the blocks to run next.
+    pub(super) fn end_opening_wait(&mut self, block: &Block, conditions: &[Condition], epoch: Epoch) -> Vec<Block> {
         let is_met = self.holds(conditions, self.last_when_ended);
         let opening = self.opening.as_mut().expect("the opening is running");
         let plan = opening.plan.clone();
@@ -92,8 +87,8 @@ impl ScriptRunner {
             self.end_opening();
             return Vec::new();
         }
-        if !step.actions.is_empty() {
-            // This step only waits for the moment of another campaign.
+        if !block.actions.is_empty() {
+            // This block only waits for the moment of another campaign.
             if !is_met {
                 self.restore(*checkpoint, epoch);
             }
@@ -109,16 +104,16 @@ impl ScriptRunner {
             let threat_ends = deposal_by_higher_term(&self.world)
                 .or_else(|| impatient_rival_follows(&plan, &self.recording.config, &self.world));
             if let Some(condition) = threat_ends {
-                opening.victory = Some(step.clone());
+                opening.victory = Some(block.clone());
                 return vec![plan.wait(When::Until(vec![condition]))];
             }
         } else if let Some(pause_us) = opening.next_retry_us(&self.world) {
             self.restore(*checkpoint, epoch);
-            return vec![plan.campaign(When::After(pause_us)), step.clone()];
+            return vec![plan.campaign(When::After(pause_us)), block.clone()];
         } else {
             let kind = FailureKind::NotElected(plan.leader, plan.defeat(&self.world));
-            self.fail(step.line, &step.text, kind, conditions);
-            self.missed_line = Some(step.line);
+            self.fail(block.line, &block.text, kind, conditions);
+            self.missed_line = Some(block.line);
         }
         self.end_opening();
         Vec::new()

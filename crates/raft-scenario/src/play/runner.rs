@@ -4,7 +4,7 @@
 //! captions and waits. Conditions about past events read the runner's [`EventTally`], which counts events by [`Epoch`]:
 //! a numbered stretch of the history.
 //!
-//! A script is a list of steps. Each waits, for a time (`at 1 s`) or for a condition (`when S1 leads`), and then
+//! A script is a list of blocks. Each waits, for a time (`at 1 s`) or for a condition (`when S1 leads`), and then
 //! performs its actions. If the header says `leader: S1`, the script begins with the *opening*: an election that S1
 //! wins because the other servers have *manual timeouts*, which means that they time out only when told to.
 
@@ -26,7 +26,7 @@ use crate::situation::{describe_servers, describe_situation};
 use crate::tally::{Epoch, EventTally};
 use crate::task::Choice;
 use crate::{
-    LocalizedText, MessageFault, MessageFilter, Scenario, ScriptAction, ScriptStep, Warning, When, timeouts, warning,
+    Block, LocalizedText, MessageFault, MessageFilter, Scenario, ScriptAction, Warning, When, timeouts, warning,
 };
 use raft_sim::{Event, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
 
@@ -90,7 +90,7 @@ pub(super) struct ScriptRunner {
     pub(super) keeps_events: bool,
     pub(super) tally: EventTally,
     limits: Limits,
-    /// The number of simulation steps (not script steps) so far, including undone ones.
+    /// The number of simulation steps so far, including undone ones.
     pub(super) steps: u64,
     /// How many messages had been sent when they were last examined.
     pub(super) messages_seen: u64,
@@ -100,7 +100,7 @@ pub(super) struct ScriptRunner {
     pub(super) election_delays: Vec<(Instant, NodeId)>,
     /// The commands that will end timed faults.
     pub(super) endings: Endings,
-    /// The first epoch whose events count for a waiting step. Timed steps do not change it, so the next `when` also
+    /// The first epoch whose events count for a waiting block. Timed blocks do not change it, so the next `when` also
     /// counts what happens during them.
     pub(super) last_when_ended: Epoch,
     /// The epoch in which the last `when` began to wait.
@@ -123,7 +123,7 @@ pub(super) struct ScriptRunner {
 }
 
 impl ScriptRunner {
-    /// Creates the scenario's cluster, before the script's first step.
+    /// Creates the scenario's cluster, before the script's first block.
     pub(super) fn new(scenario: &Scenario, keeps_events: bool) -> ScriptRunner {
         let mut runner = ScriptRunner {
             opening: scenario.opening.clone().map(RunningOpening::new),
@@ -306,17 +306,17 @@ impl ScriptRunner {
 
 /// The top-level conditions of a script.
 fn script_conditions(scenario: &Scenario) -> impl Iterator<Item = &Condition> {
-    scenario.script.iter().flat_map(step_conditions)
+    scenario.script.iter().flat_map(block_conditions)
 }
 
-/// The conditions that a step waits for, those that it expects, and those that decide its questions' answers.
-fn step_conditions(step: &ScriptStep) -> impl Iterator<Item = &Condition> {
-    let awaited = match &step.when {
+/// The conditions that a block waits for, those that it expects, and those that decide its questions' answers.
+fn block_conditions(block: &Block) -> impl Iterator<Item = &Condition> {
+    let awaited = match &block.when {
         When::Until(conditions) => &conditions[..],
         When::At(_) | When::AtStep(..) | When::After(_) => &[],
     };
-    let choices = step.captions().flat_map(|(_, caption)| &caption.choices);
-    let expected = step.actions.iter().flat_map(|(_, _, action)| match action {
+    let choices = block.captions().flat_map(|(_, caption)| &caption.choices);
+    let expected = block.actions.iter().flat_map(|(_, _, action)| match action {
         ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => &conditions[..],
         ScriptAction::Do(_) | ScriptAction::Say(_) | ScriptAction::Note(..) | ScriptAction::BeginDiagram => &[],
     });

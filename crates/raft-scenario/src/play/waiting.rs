@@ -1,4 +1,4 @@
-//! Runs the cluster until a script step is due: at a time ("at 5 ms", "+5 ms") or on a condition ("when S1 leads").
+//! Runs the cluster until a block is due: at a time ("at 5 ms", "+5 ms") or on a condition ("when S1 leads").
 //!
 //! A wait has three stages: `begin_wait` sets the deadline, `keeps_waiting` is called once before each simulator step,
 //! and `end_wait` handles the outcome.
@@ -15,7 +15,7 @@
 //! and waits for the event to happen again. If it does not, the runner restores the checkpoint, and the line succeeds
 //! without any time having passed.
 //!
-//! The *opening* is the election that a `leader:` line asks for. Its steps run before the author's.
+//! The *opening* is the election that a `leader:` line asks for. Its blocks run before the author's.
 
 use raft_core::{Instant, NodeId};
 use raft_sim::World;
@@ -23,15 +23,15 @@ use raft_sim::World;
 use super::runner::{FaultRule, ScriptRunner};
 use crate::ending::Endings;
 use crate::tally::{Epoch, LatestState};
-use crate::{Condition, FailureKind, ScriptStep, Unknown, When};
+use crate::{Block, Condition, FailureKind, Unknown, When};
 
-/// What a step waits for.
+/// What a block waits for.
 #[derive(Debug)]
 pub(super) struct Wait {
     pub(super) until: Instant,
     /// For "at 5 ms after 2 steps": how many more simulator steps may run at `until`. `None` if there is no limit.
     steps_left: Option<u64>,
-    /// `None` unless the step is a `when`.
+    /// `None` unless the block is a `when`.
     condition: Option<WaitForCondition>,
 }
 
@@ -74,31 +74,31 @@ pub(super) struct Checkpoint {
 }
 
 impl ScriptRunner {
-    /// Sets the deadline for a script step. A `when` gives up after `wait_us_max`. An `at` in the past is a failure.
-    pub(super) fn begin_wait(&mut self, step: &ScriptStep, wait_us_max: u64) -> Wait {
+    /// Sets the deadline for a block. A `when` gives up after `wait_us_max`. An `at` in the past is a failure.
+    pub(super) fn begin_wait(&mut self, block: &Block, wait_us_max: u64) -> Wait {
         let now = self.world.now();
-        match &step.when {
+        match &block.when {
             When::At(at) | When::AtStep(at, _) => {
                 // If there was an opening, times count from its end.
                 let at = self.story_start.map_or(*at, |start| start.after_us(at.0));
                 if at < now {
-                    self.fail(step.line, &step.text, FailureKind::TimePassed, &[]);
+                    self.fail(block.line, &block.text, FailureKind::TimePassed, &[]);
                 }
                 let mut wait = Wait::until(at);
-                if let When::AtStep(_, steps) = step.when {
+                if let When::AtStep(_, steps) = block.when {
                     wait.steps_left = Some(steps);
                 }
                 wait
             }
             When::After(us) => Wait::until(now.after_us(*us)),
-            When::Until(conditions) => self.begin_wait_for_conditions(step, conditions, now.after_us(wait_us_max)),
+            When::Until(conditions) => self.begin_wait_for_conditions(block, conditions, now.after_us(wait_us_max)),
         }
     }
 
-    fn begin_wait_for_conditions(&mut self, step: &ScriptStep, conditions: &[Condition], until: Instant) -> Wait {
+    fn begin_wait_for_conditions(&mut self, block: &Block, conditions: &[Condition], until: Instant) -> Wait {
         // Remember these servers, to warn about any that never join the cluster.
         for id in conditions.iter().flat_map(Condition::watched_servers) {
-            self.watched_servers.entry(id).or_insert(step.line);
+            self.watched_servers.entry(id).or_insert(block.line);
         }
         if self.opening.is_some() {
             self.begin_opening_wait();
@@ -148,16 +148,16 @@ impl ScriptRunner {
         has_time
     }
 
-    /// Completes a wait once no more simulator steps are to run for it. Returns any steps that the opening adds.
-    pub(super) fn end_wait(&mut self, wait: Wait, step: &ScriptStep) -> Vec<ScriptStep> {
-        let (Some(condition_wait), When::Until(conditions)) = (wait.condition, &step.when) else {
+    /// Completes a wait once no more simulator steps are to run for it. Returns any blocks that the opening adds.
+    pub(super) fn end_wait(&mut self, wait: Wait, block: &Block) -> Vec<Block> {
+        let (Some(condition_wait), When::Until(conditions)) = (wait.condition, &block.when) else {
             self.end_timed_wait(wait.until);
             return Vec::new();
         };
         let added = if self.opening.is_some() {
-            self.end_opening_wait(step, conditions, condition_wait.epoch)
+            self.end_opening_wait(block, conditions, condition_wait.epoch)
         } else {
-            self.end_wait_for_conditions(condition_wait, step, conditions, wait.until);
+            self.end_wait_for_conditions(condition_wait, block, conditions, wait.until);
             Vec::new()
         };
         self.last_when_ended = self.tally.begin_epoch();
@@ -177,7 +177,7 @@ impl ScriptRunner {
     fn end_wait_for_conditions(
         &mut self,
         wait: WaitForCondition,
-        step: &ScriptStep,
+        block: &Block,
         conditions: &[Condition],
         deadline: Instant,
     ) {
@@ -188,7 +188,7 @@ impl ScriptRunner {
                 self.restore(*checkpoint, epoch);
             } else {
                 self.world.idle_until(deadline);
-                self.report_timeout(step, conditions);
+                self.report_timeout(block, conditions);
             }
         }
 
@@ -197,15 +197,15 @@ impl ScriptRunner {
 
     /// Records why a `when` failed. Its conditions are evaluated over the whole history, to distinguish an event that
     /// came too early from one that never came.
-    fn report_timeout(&mut self, step: &ScriptStep, conditions: &[Condition]) {
+    fn report_timeout(&mut self, block: &Block, conditions: &[Condition]) {
         let truth = Condition::truth_of_all(conditions, self.context(Epoch::FIRST));
         let kind = match truth {
             Ok(true) => FailureKind::TrueTooEarly,
             Ok(false) | Err(Unknown::NoLeader) => FailureKind::TimedOut,
             Err(why) => FailureKind::CannotTell(why),
         };
-        self.fail(step.line, &step.text, kind, conditions);
-        self.missed_line = Some(step.line);
+        self.fail(block.line, &block.text, kind, conditions);
+        self.missed_line = Some(block.line);
     }
 
     pub(super) fn save_checkpoint(&self) -> Box<Checkpoint> {

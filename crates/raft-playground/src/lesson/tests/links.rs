@@ -59,7 +59,7 @@ fn a_lesson_without_moments_counts_as_damaged() {
 #[test]
 fn a_target_ignores_the_pages_other_parameters() {
     for link in ["example=roles&step=2&question=1", "example=roles&step=2&failure-table"] {
-        assert_eq!(LinkTarget::read(link), Some(LinkTarget::step(&"roles".into(), 2)));
+        assert_eq!(LinkTarget::read(link), Some(LinkTarget::at_stop(&"roles".into(), 2)));
     }
 }
 
@@ -70,16 +70,16 @@ fn a_target_rejects_characters_that_are_not_url_safe() {
 
 #[test]
 fn edits_swap_and_remove_moments() {
-    let mut edited = lesson(&[step("a", 1), step("b", 1), step("c", 1)]);
+    let mut edited = lesson(&[at_stop("a", 1), at_stop("b", 1), at_stop("c", 1)]);
     assert!(edited.edit(Edit::Swap(1, 2), Lang::En));
     assert!(edited.edit(Edit::Remove(0), Lang::En));
-    assert_eq!(edited, lesson(&[step("c", 1), step("b", 1)]));
+    assert_eq!(edited, lesson(&[at_stop("c", 1), at_stop("b", 1)]));
 }
 
 #[test]
 fn an_edit_is_refused_for_a_bad_index_or_too_many_moments() {
-    let mut edited = lesson(&[step("c", 1), step("b", 1)]);
-    let one_too_many = vec![Moment::at(step("d", 1)); MOMENTS_MAX - 1];
+    let mut edited = lesson(&[at_stop("c", 1), at_stop("b", 1)]);
+    let one_too_many = vec![Moment::at(at_stop("d", 1)); MOMENTS_MAX - 1];
     for edit in [Edit::Swap(1, 2), Edit::Remove(2), Edit::Add(one_too_many)] {
         assert!(!edited.edit(edit, Lang::En));
     }
@@ -87,7 +87,7 @@ fn an_edit_is_refused_for_a_bad_index_or_too_many_moments() {
 
 #[test]
 fn homework_carries_its_note_and_language_into_links() {
-    let mut edited = lesson(&[step("c", 1), step("b", 1)]);
+    let mut edited = lesson(&[at_stop("c", 1), at_stop("b", 1)]);
     // A long note is truncated, and the lesson takes its author's language.
     edited.edit(Edit::Note(1, "注".repeat(NOTE_MAX + 1).into()), Lang::Zh);
     let homework = edited.homework(1, None).unwrap();

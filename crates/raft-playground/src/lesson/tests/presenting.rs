@@ -1,8 +1,9 @@
 //! Stepping through a lesson with the two keys of a presenter's remote.
 //!
-//! A lesson is a list of moments. `step(id, n)` is a moment at an example's nth caption, and `recording(server)` is one
-//! from a cluster in which that server has crashed. `Class` stands in for the page. Its `screen` returns the current
-//! moment's index and what is shown, and `press_until_end` collects the screens while a key still has an effect.
+//! A lesson is a list of moments. `at_stop(id, n)` is a moment at an example's nth caption, and `recording(server)` is
+//! one from a cluster in which that server has crashed. `Class` stands in for the page. Its `screen` returns the
+//! current moment's index and what is shown, and `press_until_end` collects the screens while a key still has an
+//! effect.
 //!
 //! An *experiment* is a change that the class makes to the cluster, which takes it out of the lesson.
 
@@ -26,7 +27,7 @@ fn remote_visits_every_caption_both_ways() {
     let mut captions = Vec::new();
     for (nth, example) in course.examples.iter().enumerate() {
         for part in [Some(example), example.with_rule.as_ref()].into_iter().flatten() {
-            captions.extend((1..=part.stops.len()).map(|caption| at_moment(nth, step(&part.id, caption))));
+            captions.extend((1..=part.stops.len()).map(|caption| at_moment(nth, at_stop(&part.id, caption))));
         }
     }
     assert_eq!(class.press_until_end(Key::Forward), captions);
@@ -41,10 +42,10 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
     let last_caption = example.stops.len();
     let targets = [
         recording(1),
-        step("partition", 1),
-        step("partition", 3),
-        step("partition", 3),
-        step(&example.id, last_caption),
+        at_stop("partition", 1),
+        at_stop("partition", 3),
+        at_stop("partition", 3),
+        at_stop(&example.id, last_caption),
         recording(2),
     ];
     let mut class = Class::new(&targets);
@@ -62,7 +63,7 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
         assert_eq!(first_screen.target, *target);
     }
     // Moment 4 begins at an example's last caption and continues into the variant with the rule on.
-    assert!(shown.contains(&at_moment(4, step(&example.id_with_rule(), 1))));
+    assert!(shown.contains(&at_moment(4, at_stop(&example.id_with_rule(), 1))));
     // All moments are marked as finished.
     assert_eq!(class.progress().ticked(), [true; 6]);
 
@@ -73,7 +74,7 @@ fn a_moment_ends_with_its_example_or_at_the_next_moment() {
 /// To answer a student's question, the teacher experiments or opens another example, and then resumes the lesson.
 #[test]
 fn one_key_leads_back_from_a_question() {
-    let mut class = Class::new(&[step("partition", 2), recording(1), recording(2)]);
+    let mut class = Class::new(&[at_stop("partition", 2), recording(1), recording(2)]);
 
     // After an experiment, either key returns to the lesson, in an example (0) as well as in a recording (1).
     for nth in [0, 1] {
@@ -104,7 +105,7 @@ fn one_key_leads_back_from_a_question() {
     let stops = example.stops.len();
     class.act(Action::OpenExample { example, stop: 0 });
     let shown = class.press_until_end(Key::Forward);
-    assert_eq!(shown[stops - 1], at_moment(1, step("split-vote", stops)));
+    assert_eq!(shown[stops - 1], at_moment(1, at_stop("split-vote", stops)));
     // Each recording appears twice: once when it opens, and once when it starts to play.
     assert_eq!(
         shown[stops..],
@@ -146,7 +147,7 @@ fn remote_passes_tours_puzzles_and_missing_examples() {
         id: "a-tie".into(),
         proof: None,
     };
-    let mut class = Class::new(&[step("tour", 1), puzzle, step("no-such-example", 1), recording(1)]);
+    let mut class = Class::new(&[at_stop("tour", 1), puzzle, at_stop("no-such-example", 1), recording(1)]);
     for key in [Key::Forward, Key::Back] {
         let moment_indexes: BTreeSet<_> = class
             .press_until_end(key)
@@ -162,7 +163,7 @@ fn remote_without_a_lesson_goes_through_examples() {
     let example = example_with_rule_off();
     let mut class = Class::new(&[]);
     class.has_audience = false;
-    class.navigate(Some(Navigation::Open(step(&example.id, example.stops.len()))));
+    class.navigate(Some(Navigation::Open(at_stop(&example.id, example.stops.len()))));
 
     // From the last caption, the forward key goes through the variant with the rule on and into the next example.
     let mut shown = vec![class.screen()];
@@ -170,10 +171,10 @@ fn remote_without_a_lesson_goes_through_examples() {
         class.press(Key::Forward);
         shown.push(class.screen());
     }
-    assert_eq!(shown[1].target, step(&example.id_with_rule(), 1));
+    assert_eq!(shown[1].target, at_stop(&example.id_with_rule(), 1));
     assert_eq!(
         shown.pop().unwrap().target,
-        step(&class.library.after(&example.id).unwrap().id, 1)
+        at_stop(&class.library.after(&example.id).unwrap().id, 1)
     );
 
     // The back key retraces those screens.
@@ -187,14 +188,14 @@ fn remote_without_a_lesson_goes_through_examples() {
     class.press(Key::Forward);
     assert!(class.open_example().unwrap().has_left);
 
-    class.navigate(Some(Navigation::Open(step("a-tie", 1))));
+    class.navigate(Some(Navigation::Open(at_stop("a-tie", 1))));
     class.press(Key::Forward);
     assert!(class.open_example().unwrap().is_attempt());
 }
 
 #[test]
 fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
-    let mut class = Class::new(&[recording(1), step("partition", 2)]);
+    let mut class = Class::new(&[recording(1), at_stop("partition", 2)]);
     // Play the recording, open the example at caption 2, and go on to caption 3. Then experiment.
     for _ in 0..3 {
         class.press(Key::Forward);
@@ -223,7 +224,7 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     assert_eq!(reloaded.session.code(), class.session.code());
     assert!(reloaded.open_example().unwrap().has_left);
     reloaded.press(Key::Forward);
-    assert_eq!(reloaded.screen(), at_moment(1, step("partition", 3)));
+    assert_eq!(reloaded.screen(), at_moment(1, at_stop("partition", 3)));
     assert_eq!(reloaded.progress.unwrap().ticked(), [true, false]);
 }
 

@@ -36,7 +36,8 @@ pub(crate) struct ActiveExample {
     recording: Recording,
     /// The configuration that a new cluster would have if the example had not been opened.
     config_before: Config,
-    /// The number of stops that have been reached. This is also the step on screen, and the index of the next stop.
+    /// The number of stops that have been reached. This is also the current stop's number, and the index of the next
+    /// stop.
     reached: usize,
     /// Whether playback is on its way to the next stop.
     is_running: bool,
@@ -53,16 +54,16 @@ pub(crate) struct ActiveExample {
 /// The user's latest choice at a caption that asks a question.
 #[derive(Clone, Copy, Debug)]
 struct Guess {
-    /// The caption's step, counted from 1.
-    step: usize,
+    /// The caption's number, counted from 1.
+    stop_number: usize,
     choice: usize,
 }
 
 /// The question in the list of examples that led the user here.
 #[derive(Clone, Copy, Debug)]
 struct Answer {
-    /// The step that the question opened, counted from 1.
-    step: usize,
+    /// The stop that the question opened, counted from 1.
+    stop_number: usize,
     question: usize,
 }
 
@@ -74,7 +75,7 @@ impl ActiveExample {
         config_before: Config,
         bench: &mut Workbench,
     ) -> ActiveExample {
-        // A link may name a step that the example does not have.
+        // A link may name a stop that the example does not have.
         let stop = stop.min(example.stops.len().saturating_sub(1));
         let kind = if example.puzzle().is_some() {
             ExampleKind::Puzzle
@@ -162,8 +163,8 @@ impl ActiveExample {
         self.example.stops.get(self.reached).map(Stop::moment)
     }
 
-    /// The step that a link names. The run up to the first stop belongs to step 1.
-    fn link_step(&self) -> usize {
+    /// The stop that a link names. The run up to the first stop belongs to that stop.
+    fn linked_stop_number(&self) -> usize {
         self.reached.max(1)
     }
 }
@@ -199,7 +200,7 @@ impl ActiveExample {
     }
 
     /// Plays the way to the stop on screen again, or starts the current run again.
-    pub(crate) fn replay_step(&mut self, bench: &mut Workbench) {
+    pub(crate) fn replay_to_stop(&mut self, bench: &mut Workbench) {
         if self.attempt().is_some() {
             return;
         }
@@ -317,7 +318,7 @@ impl ActiveExample {
         };
         self.set_reached(stop + 1);
         // Forget a guess made at this stop or a later one, so that its question can be asked again.
-        self.guess.take_if(|guess| guess.step > stop);
+        self.guess.take_if(|guess| guess.stop_number > stop);
         self.is_unguided = false;
         bench.playhead.pause();
         bench.playhead.jump_to(target);

@@ -21,16 +21,16 @@ impl ActiveExample {
             .and_then(Stop::choices)
             .is_some_and(|(choices, _)| choice < choices.len());
         if is_offered && !self.is_running && !self.has_left(bench.timeline()) {
-            let step = self.reached;
-            self.guess = Some(Guess { step, choice });
+            let stop_number = self.reached;
+            self.guess = Some(Guess { stop_number, choice });
             self.run_to_next_stop(bench);
         }
     }
 
     /// Shows the answer to one of the example's questions. A link may name an unknown question, which shows no answer.
     pub(crate) fn show_answer(&mut self, question: usize) {
-        let step = self.link_step();
-        self.answer = (question < self.example.questions.len()).then_some(Answer { step, question });
+        let stop_number = self.linked_stop_number();
+        self.answer = (question < self.example.questions.len()).then_some(Answer { stop_number, question });
     }
 
     /// The example as the page shows it. `wrote_too_early` means that the user tried to write without a leader.
@@ -93,17 +93,18 @@ impl ActiveExample {
 
     /// A guess is shown on the way to the caption that answers it, and at that caption.
     fn shown_guess(&self) -> Option<usize> {
-        let Guess { step, choice } = self.guess?;
-        let is_on_the_way = step == self.reached && self.is_running;
-        let is_at_answer = step + 1 == self.reached;
+        let Guess { stop_number, choice } = self.guess?;
+        let is_on_the_way = stop_number == self.reached && self.is_running;
+        let is_at_answer = stop_number + 1 == self.reached;
         (is_on_the_way || is_at_answer).then_some(choice)
     }
 
     /// The answer is shown above the caption that its question opened, and above the last one. The steps in between
     /// need the room for their own questions.
     fn shown_answer(&self) -> Option<usize> {
-        let Answer { step, question } = self.answer?;
-        let is_shown = self.link_step() == step || self.link_step() == self.example.stops.len();
+        let Answer { stop_number, question } = self.answer?;
+        let is_shown =
+            self.linked_stop_number() == stop_number || self.linked_stop_number() == self.example.stops.len();
         is_shown.then_some(question)
     }
 
@@ -113,7 +114,7 @@ impl ActiveExample {
         format!(
             "{}&step={}{}",
             self.example.id,
-            self.link_step(),
+            self.linked_stop_number(),
             question.unwrap_or_default()
         )
     }

@@ -3,10 +3,10 @@
 //! - *Stops* are chosen in advance: an example's captions, or the events that led to a violation in a trace.
 //! - *Lines* come from the *story*, which describes each event in a sentence, such as "S2 crashed".
 //!
-//! Both become a [`Step`], which is a caption and the moment to draw with it. (It is unrelated to the simulator's
-//! steps, which `Position::step` counts.) Each stop is one step, while lines that are close in time share a step.
+//! Both become a [`Shot`], which is a caption and the moment to draw with it.
+//! Each stop is one shot, while lines that are close in time share a shot.
 //!
-//! The story can only be read from a scene, which lists its latest lines, newest first. Looking for steps therefore
+//! The story can only be read from a scene, which lists its latest lines, newest first. Looking for shots therefore
 //! moves the clip's player, and leaves it wherever the search ends.
 
 use playground_model::example::Stop;
@@ -26,11 +26,11 @@ const LINES_MAX: usize = 3;
 const POSE_US: u64 = 5_000;
 /// A scene holds only the story's latest lines. At most this many scenes are read to find earlier ones.
 const SCENES_MAX: usize = 60;
-/// How far the search for later steps looks ahead at first.
+/// How far the search for later shots looks ahead at first.
 const FIRST_CHUNK_US: u64 = 100_000;
 
 #[derive(Clone, Debug)]
-pub(super) struct Step {
+pub(super) struct Shot {
     /// The time of the stop, or of the first line.
     pub(super) at_us: u64,
     /// The moment to draw with the caption. For lines, it is up to `POSE_US` after the last one.
@@ -38,16 +38,16 @@ pub(super) struct Step {
     pub(super) caption: Vec<Span>,
     /// The index of the example's stop, which has the highlights and the notes.
     pub(super) example_stop: Option<usize>,
-    /// Whether the step is a stop. A stop's caption is only true at its moment, whereas a line is in the past tense
+    /// Whether the shot is a stop. A stop's caption is only true at its moment, whereas a line is in the past tense
     /// and stays true.
     pub(super) is_stop: bool,
-    /// Whether the step is about a crash or a new leader.
+    /// Whether the shot is about a crash or a new leader.
     is_turning_point: bool,
 }
 
-impl Step {
-    pub(super) fn of_stop(nth: usize, stop: &Stop, names: ServerNames) -> Step {
-        Step {
+impl Shot {
+    pub(super) fn of_stop(nth: usize, stop: &Stop, names: ServerNames) -> Shot {
+        Shot {
             at_us: stop.us,
             pose: Position {
                 us: stop.us,
@@ -65,24 +65,24 @@ impl Step {
     }
 
     /// The events that led to a violation in a trace. The last caption also names the violation.
-    pub(super) fn of_violation(violation: &TraceViolation, locale: Locale) -> Vec<Step> {
-        let mut steps = Vec::new();
+    pub(super) fn of_violation(violation: &TraceViolation, locale: Locale) -> Vec<Shot> {
+        let mut shots = Vec::new();
         for causes in violation.steps.chunk_by(|one, next| one.at_us == next.at_us) {
             let text = join_clauses(causes.iter().map(|cause| cause.what.text(locale)), locale);
-            steps.push(Step {
+            shots.push(Shot {
                 is_stop: true,
-                ..Step::of_text(causes[0].at_us, text)
+                ..Shot::of_text(causes[0].at_us, text)
             });
         }
-        if let Some(last) = steps.last_mut() {
+        if let Some(last) = shots.last_mut() {
             let text = join_sentences([last.text(), violation.headline.text(locale)], locale);
             last.caption = vec![Span::words(text)];
         }
-        steps
+        shots
     }
 
-    fn of_text(at_us: u64, text: String) -> Step {
-        Step {
+    fn of_text(at_us: u64, text: String) -> Shot {
+        Shot {
             at_us,
             pose: Position::at(at_us),
             caption: vec![Span::words(text)],
@@ -95,27 +95,27 @@ impl Step {
 
 impl Clip {
     /// The stops in a range and the lines between them, in order.
-    pub(super) fn collect_steps(&mut self, range: &Range) -> Vec<Step> {
+    pub(super) fn collect_shots(&mut self, range: &Range) -> Vec<Shot> {
         let stops_in_range = self.stops.iter().filter(|stop| range.contains(&stop.at_us));
-        let stops: Vec<Step> = stops_in_range.cloned().collect();
+        let stops: Vec<Shot> = stops_in_range.cloned().collect();
         let lines = self.read_important_lines(range, usize::MAX);
 
-        let mut steps = Vec::new();
+        let mut shots = Vec::new();
         let mut remaining_lines = &lines[..];
         for stop in stops {
             let (before, after) = self.split_lines_at(remaining_lines, &stop);
-            steps.extend(self.steps_of_lines(before, stop.at_us));
+            shots.extend(self.shots_of_lines(before, stop.at_us));
             // If the range ends at a stop, no line may replace that stop's caption.
             remaining_lines = if stop.at_us == *range.end() { &[] } else { after };
-            steps.push(stop);
+            shots.push(stop);
         }
-        steps.extend(self.steps_of_lines(remaining_lines, u64::MAX));
-        steps
+        shots.extend(self.shots_of_lines(remaining_lines, u64::MAX));
+        shots
     }
 
     /// Returns the lines before a stop and the lines after it. Leaves out those within `SAME_MOMENT_US` before the
     /// stop, because the stop's own caption covers them.
-    fn split_lines_at<'a>(&mut self, lines: &'a [Story], stop: &Step) -> (&'a [Story], &'a [Story]) {
+    fn split_lines_at<'a>(&mut self, lines: &'a [Story], stop: &Shot) -> (&'a [Story], &'a [Story]) {
         // Split by event rather than by time, because lines on both sides of a stop can share its time.
         let newest_event = self.scene_at(stop.pose).story.first().map_or(0, |line| line.event);
         let (before, after) = lines.split_at(lines.partition_point(|line| line.event <= newest_event));
@@ -123,45 +123,45 @@ impl Clip {
         (&before[..first_covered], after)
     }
 
-    /// The steps of an animation. If it has several stops, only a few of the lines around them are kept.
-    pub(super) fn film_steps(&mut self, range: &Range, layers: Layers) -> Vec<Step> {
-        let mut steps = self.collect_steps(range);
-        if has_several_stops(&steps) {
+    /// The shots of an animation. If it has several stops, only a few of the lines around them are kept.
+    pub(super) fn film_shots(&mut self, range: &Range, layers: Layers) -> Vec<Shot> {
+        let mut shots = self.collect_shots(range);
+        if has_several_stops(&shots) {
             // Each run is either a single stop or consecutive lines.
-            let runs = steps.chunk_by(|one, next| !one.is_stop && !next.is_stop);
-            steps = runs.flat_map(keep_main_lines).cloned().collect();
+            let runs = shots.chunk_by(|one, next| !one.is_stop && !next.is_stop);
+            shots = runs.flat_map(keep_main_lines).cloned().collect();
         }
 
-        let begins_with_stop = steps
+        let begins_with_stop = shots
             .first()
-            .is_some_and(|step| step.is_stop && step.at_us <= *range.start());
+            .is_some_and(|shot| shot.is_stop && shot.at_us <= *range.start());
         if !begins_with_stop {
-            steps.insert(0, self.opening_step(range, layers));
+            shots.insert(0, self.opening_shot(range, layers));
         }
-        steps
+        shots
     }
 
-    /// The steps that summarize a range: its stops and its last step, or all of its steps if there are too few stops.
-    pub(super) fn main_steps(&mut self, range: &Range) -> Vec<Step> {
-        let mut steps = self.collect_steps(range);
-        if has_several_stops(&steps) {
-            let last = steps.pop();
-            steps.retain(|step| step.is_stop);
-            steps.extend(last);
+    /// The shots that summarize a range: its stops and its last shot, or all of its shots if there are too few stops.
+    pub(super) fn main_shots(&mut self, range: &Range) -> Vec<Shot> {
+        let mut shots = self.collect_shots(range);
+        if has_several_stops(&shots) {
+            let last = shots.pop();
+            shots.retain(|shot| shot.is_stop);
+            shots.extend(last);
         }
-        steps
+        shots
     }
 
-    /// An opening step that shows the cluster just before a range, captioned with the example's title or else a
+    /// An opening shot that shows the cluster just before a range, captioned with the example's title or else a
     /// summary.
-    pub(super) fn opening_step(&mut self, range: &Range, layers: Layers) -> Step {
+    pub(super) fn opening_shot(&mut self, range: &Range, layers: Layers) -> Shot {
         let us = range.start().saturating_sub(1);
         let text = self.title().unwrap_or_else(|| {
             let scene = self.scene_at(Position::at(us));
             let picture = Picture::new(&scene, Still::SIZE, layers, self.locale);
             picture.summary(&scene.servers).text(self.locale)
         });
-        Step::of_text(us, text)
+        Shot::of_text(us, text)
     }
 
     /// The times of the last `count` lines up to a time.
@@ -175,7 +175,7 @@ impl Clip {
         times.split_off(times.len().saturating_sub(count))
     }
 
-    /// The times of the first `count` steps after a time, as far as the history or its stops go.
+    /// The times of the first `count` shots after a time, as far as the history or its stops go.
     pub(super) fn times_after(&mut self, us: u64, count: usize) -> Vec<u64> {
         let [_, history_end_us] = self.player.time_us();
         let end_us = history_end_us.max(self.stops.last().map_or(0, |stop| stop.at_us));
@@ -185,7 +185,7 @@ impl Clip {
         // The story can only be read backward, so look ahead in chunks of increasing length.
         while times.len() < count && from <= end_us {
             let to = (from + length).min(end_us);
-            times.extend(self.collect_steps(&(from..=to)).iter().map(|step| step.at_us));
+            times.extend(self.collect_shots(&(from..=to)).iter().map(|shot| shot.at_us));
             from = to + 1;
             length *= 2;
         }
@@ -193,21 +193,21 @@ impl Clip {
         times
     }
 
-    /// One step for each group of lines. `next_us` is the time of the step after them, or `u64::MAX` if there is none.
-    fn steps_of_lines(&self, lines: &[Story], next_us: u64) -> Vec<Step> {
+    /// One shot for each group of lines. `next_us` is the time of the shot after them, or `u64::MAX` if there is none.
+    fn shots_of_lines(&self, lines: &[Story], next_us: u64) -> Vec<Shot> {
         let groups: Vec<&[Story]> = lines
             .chunk_by(|one, next| next.at_us - one.at_us <= SAME_MOMENT_US)
             .collect();
-        let mut steps = Vec::new();
+        let mut shots = Vec::new();
         for (nth, group) in groups.iter().enumerate() {
             let following_us = groups.get(nth + 1).map_or(next_us, |next| next[0].at_us);
-            steps.push(self.step_of_group(group, following_us));
+            shots.push(self.shot_of_group(group, following_us));
         }
-        steps
+        shots
     }
 
-    /// The step for a nonempty group of lines. Its picture is taken at most halfway to the next step, at `next_us`.
-    fn step_of_group(&self, group: &[Story], next_us: u64) -> Step {
+    /// The shot for a nonempty group of lines. Its picture is taken at most halfway to the next shot, at `next_us`.
+    fn shot_of_group(&self, group: &[Story], next_us: u64) -> Shot {
         let last_us = group[group.len() - 1].at_us;
         let room_us = (next_us - last_us) / 2;
 
@@ -218,12 +218,12 @@ impl Clip {
             mentioned.retain(|line| line.kind != StoryKind::Notable);
         }
         let texts = mentioned.iter().take(LINES_MAX).map(|line| line.what.text(self.locale));
-        Step {
+        Shot {
             is_turning_point: mentioned
                 .iter()
                 .any(|line| matches!(line.kind, StoryKind::Crashed | StoryKind::Elected)),
             pose: Position::at(last_us + POSE_US.min(room_us)),
-            ..Step::of_text(group[0].at_us, join_clauses(texts, self.locale))
+            ..Shot::of_text(group[0].at_us, join_clauses(texts, self.locale))
         }
     }
 
@@ -257,8 +257,8 @@ impl Clip {
     }
 }
 
-fn has_several_stops(steps: &[Step]) -> bool {
-    steps.iter().filter(|step| step.is_stop).count() > 1
+fn has_several_stops(shots: &[Shot]) -> bool {
+    shots.iter().filter(|shot| shot.is_stop).count() > 1
 }
 
 fn deserves_caption(line: &Story, scene: &Scene) -> bool {
@@ -270,7 +270,7 @@ fn deserves_caption(line: &Story, scene: &Scene) -> bool {
 
 /// Shortens the lines between two stops. Keeps the first line, which replaces the earlier stop's caption, the last
 /// line, which leads to the next stop, and the first few crashes and elections.
-fn keep_main_lines(lines: &[Step]) -> Vec<&Step> {
+fn keep_main_lines(lines: &[Shot]) -> Vec<&Shot> {
     const TURNING_POINTS_MAX: usize = 2;
     let [first, inner @ .., last] = lines else {
         return lines.iter().collect();

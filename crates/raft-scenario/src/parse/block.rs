@@ -1,4 +1,4 @@
-//! Parses a step's actions: instructions, expectations and captions.
+//! Parses a block's actions: instructions, expectations and captions.
 //!
 //! A line can have several instructions and expectations. A caption takes the rest of its line, and the lines below it
 //! can add a translation, highlights, notes or choices. `is_sequence` says whether the scenario shows a sequence
@@ -11,7 +11,7 @@
 //! ```
 //!
 //! A [`Line`] is a cursor that parsing advances. A copy, usually called `start`, remembers an earlier position for
-//! error messages. A step stores each action as (line number, source text, action).
+//! error messages. A block stores each action as (line number, source text, action).
 
 use playground_text::{grammar, hints};
 
@@ -21,28 +21,29 @@ use crate::caption::{Annotation, Caption, CaptionLine, NoteOwner};
 use crate::error::ParseError;
 use crate::line::Line;
 use crate::task::Choice;
-use crate::{ScriptAction, ScriptStep};
+use crate::{Block, ScriptAction};
 
 /// A line has started a caption's text, which more deeply indented lines can continue.
 pub(super) struct OpenCaption {
     pub(super) is_chinese: bool,
 }
 
-/// Parses one or more actions and expectations, or a line of a caption, and adds them to the step. Returns an
+/// Parses one or more actions and expectations, or a line of a caption, and adds them to the block. Returns an
 /// [`OpenCaption`] if the line ends in a caption's text.
 pub(super) fn add_actions(
     line: &mut Line<'_>,
-    step: &mut ScriptStep,
+    block: &mut Block,
     is_sequence: bool,
 ) -> Result<Option<OpenCaption>, ParseError> {
     loop {
         let start = *line;
         if let Some(caption_line) = CaptionLine::parse(line, is_sequence)? {
             check_caption_text(&caption_line, *line)?;
-            return add_to_caption(caption_line, *line, start, step, is_sequence);
+            return add_to_caption(caption_line, *line, start, block, is_sequence);
         }
         let action = parse_action(line)?;
-        step.actions
+        block
+            .actions
             .push((line.number(), line.written_since(&start).to_string(), action));
 
         // Another action can follow a separator. The line can also end with a separator or a period.
@@ -70,19 +71,19 @@ fn check_caption_text(caption_line: &CaptionLine, text: Line<'_>) -> Result<(), 
     }
 }
 
-/// Adds a caption's line to the step. `start` is at the line's keyword, and `line` is after what has been parsed.
+/// Adds a caption's line to the block. `start` is at the line's keyword, and `line` is after what has been parsed.
 ///
 /// Text can begin a new caption, and a sequence diagram's notes can stand alone. Anything else needs a caption as the
-/// step's last action.
+/// block's last action.
 fn add_to_caption(
     caption_line: CaptionLine,
     mut line: Line<'_>,
     start: Line<'_>,
-    step: &mut ScriptStep,
+    block: &mut Block,
     is_sequence: bool,
 ) -> Result<Option<OpenCaption>, ParseError> {
     let source = start.rest_as_written().to_string();
-    let last_caption = match step.actions.last_mut() {
+    let last_caption = match block.actions.last_mut() {
         Some((_, _, ScriptAction::Say(caption))) => Some(caption),
         _ => None,
     };
@@ -94,14 +95,14 @@ fn add_to_caption(
     match caption_line {
         CaptionLine::Annotation(Annotation::Note(who, note)) if is_sequence && last_caption.is_none() => {
             let note = ScriptAction::Note(NoteOwner::Servers(who), note);
-            step.actions.push((line.number(), source, note));
+            block.actions.push((line.number(), source, note));
         }
         CaptionLine::Note(lifelines, note) => {
             // The caption stays last, so that the next lines can add to it.
             let has_caption = last_caption.is_some();
-            let index = step.actions.len() - usize::from(has_caption);
+            let index = block.actions.len() - usize::from(has_caption);
             let note = ScriptAction::Note(NoteOwner::Lifelines(lifelines), note);
-            step.actions.insert(index, (line.number(), source, note));
+            block.actions.insert(index, (line.number(), source, note));
         }
         CaptionLine::Annotation(annotation) => {
             let caption = last_caption.ok_or_else(no_caption)?;
@@ -138,7 +139,7 @@ fn add_to_caption(
                         ..Caption::default()
                     };
                     *caption.words_mut(is_chinese) = words;
-                    step.actions.push((start.number(), source, ScriptAction::Say(caption)));
+                    block.actions.push((start.number(), source, ScriptAction::Say(caption)));
                 }
             }
             return Ok(Some(OpenCaption { is_chinese }));
