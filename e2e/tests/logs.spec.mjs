@@ -235,10 +235,14 @@ test("both sides of a partition accept writes, and divergent entries are highlig
   const oldLeader = await playground.leader();
   await playground.button(t("cluster.partition")).click();
   await playground.host.getByRole("button", { name: t("cluster.leader_in_minority", oldLeader) }).click();
+  const write = playground.host.locator(".actions .write");
+  await write.focus();
   await playground.call("seek", 4_000_000);
   const leader = await playground.leader(oldLeader);
 
   const writeToOldLeader = playground.button(t("controls.write_to", oldLeader));
+  await expect(writeToOldLeader).toBeVisible();
+  await expect(write, "the new button does not replace the others").toBeFocused();
   await writeToOldLeader.click();
   await playground.call("write", "x", "new");
   await playground.call("seek", 4_300_000);

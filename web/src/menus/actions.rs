@@ -32,15 +32,16 @@ pub(crate) fn view(Props { state, presets, more }: &Props) -> Html {
         .iter()
         .filter_map(|control| Some(control_button(control, control.button?, state, presets)));
     // The leaders are listed newest first, so the second one has been replaced.
-    let to_old_leader = state.leaders.get(1).map(|&server| old_leader_button(server, state));
+    let old_leader = state.leaders.get(1);
     let undo_hint = state.undo.clone().map_or_else(words::nothing_to_undo, words::undo);
     let undo_class = if state.undo.is_some() { "undo" } else { "undo off" };
 
     html! {
         <div class={classes!("actions", state.is_cut.then_some("cut"))}>
             { for buttons }
-            // This button comes last, so that the others don't shift when it appears.
-            { to_old_leader }
+            // This button comes last, so that the others don't shift when it appears. An `if` counts as one child even
+            // when empty, so Yew keeps the other buttons, and a click that has begun on one is not lost.
+            if let Some(&server) = old_leader { { old_leader_button(server, state) } }
             <div class="rest">
                 if is_quiz_on(state) {
                     <button
