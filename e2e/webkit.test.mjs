@@ -139,11 +139,12 @@ function startDriver(display) {
     env: {
       ...process.env,
       DISPLAY: display,
-      // On x86-64 Linux, moving a WebAssembly function up to a faster tier crashes at random (WebKit bug 289009).
+      // On x86-64 Linux, compiling WebAssembly in the background corrupts the running program at random.
       // See "WebKit crashes" in docs/contributing/verification.md.
-      JSC_useWasmOSR: "0",
-      JSC_useBBQTierUpChecks: "0",
+      JSC_useConcurrentJIT: "0",
+      // The optimizing compilers would then stall the page.
       JSC_useOMGJIT: "0",
+      JSC_useFTLJIT: "0",
       // Root, as in containers, has no sandbox.
       ...(process.getuid() === 0 && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }),
     },
