@@ -1,0 +1,69 @@
+// The manual's screenshots, which `cargo xtask screenshots` remakes. Pixels depend on the installed fonts, so a
+// screenshot counts as stale when the labels that were saved beside it differ from the page's.
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+
+import { t } from "../texts.mjs";
+import { expect, isolated, Playground } from "./playground.mjs";
+
+const HOMEWORK = "http://localhost:8080/#puzzle=next-in-line";
+const CLASS_LIST = `Student ID,Name,Link
+1001,Student A,${HOMEWORK}&v1.2iUxpoiHiFUE7pmBAA
+1002,Student B,${HOMEWORK}&v1.mjAupoiHiFUICl8QAA
+1002,Student B,${HOMEWORK}&v1.2oMxppCBeKUiEKKDZiw
+1003,Student C,`;
+
+async function open(page, address, height) {
+  await page.setViewportSize({ width: 1200, height });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  return (await Playground.open(page, `index.html${address}`)).host;
+}
+
+async function expectCurrent(name, part, selector) {
+  const path = fileURLToPath(new URL(`../../docs/screenshots/${name}`, import.meta.url));
+  const labels = part.locator(selector).filter({ visible: true });
+  if (isolated.info().config.updateSnapshots === "all") {
+    await part.screenshot({ path: `${path}.webp`, quality: 85 });
+    writeFileSync(`${path}.txt`, `${(await labels.allTextContents()).join("\n")}\n`);
+  }
+  const saved = readFileSync(`${path}.txt`, "utf8").split("\n").slice(0, -1);
+  await expect(labels, "Run: cargo xtask screenshots").toHaveText(saved);
+}
+
+isolated("the manual shows the current page", async ({ page }) => {
+  const host = await open(page, "?seed=19", 760);
+  await host.evaluate((element) => {
+    element.pause();
+    element.seek(400_000);
+    element.write("x", "3");
+    element.seek(600_000);
+    element.crash(element.snapshot().leader);
+    element.seek(1_100_000);
+    element.write("y", "1");
+    element.seek(1_119_000);
+  });
+  await page.getByRole("tab", { name: t("controls.what_happened") }).click();
+  await expect(host).toContainText("nextIndex");
+  await expectCurrent("page", host, "header button, [role=tab], .actions > button");
+});
+
+isolated("the manual shows the current editor", async ({ page }) => {
+  const host = await open(page, "#figure", 620);
+  await host.locator(".image img").evaluate((image) => image.decode());
+  await expectCurrent("editor", host, "header button, .editor button, .cm-line");
+});
+
+isolated("the manual shows the current failure table", async ({ page }) => {
+  const host = await open(page, "?zones=east:2+west:2+cloud:1@2,30,30&election-timeout=500&failure-table", 1060);
+  const table = host.locator(".failures");
+  await expectCurrent("failure-table", table, ".summary, button:not(tr *), tr");
+});
+
+isolated("the manual shows the current class list", async ({ page }) => {
+  const dialog = (await open(page, "#class", 760)).getByRole("dialog");
+  await dialog.getByLabel(t("class.homework"), { exact: true }).fill(HOMEWORK);
+  await dialog.getByLabel(t("class.list")).fill(CLASS_LIST);
+  await expect(dialog).toContainText(t("class.total_solved", 2, 3));
+  await expectCurrent("class-list", dialog, "button, tr");
+});
