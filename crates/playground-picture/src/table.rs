@@ -229,15 +229,15 @@ impl Picture {
         }
     }
 
-    /// Says how far behind a log is, if it lacks entries from before the first column.
+    /// Says how far behind a log is, if it ends before the first column.
     fn draw_lag(&self, scene: &Scene, row: &Row, grid: &Grid, marks: &mut Vec<Mark>) {
         let log = row.log;
         let omissions = scene.presentation().omissions;
         let Some(&first_column) = grid.indexes.first() else {
             return;
         };
-        let mut missing = log.last_index() + 1..first_column;
-        if missing.any(|index| !omissions.hides_column(&scene.logs, index)) {
+        let mut out_of_view = log.last_index().max(1)..first_column;
+        if out_of_view.any(|index| !omissions.hides_column(&scene.logs, index)) {
             let behind = Lag::of(scene, log.server).text();
             let start = Point::new(grid.left, row.middle());
             marks.push(text_at(self.localize(&behind), FONT, MUTED, start));

@@ -111,6 +111,16 @@ fn the_caption_after_a_repair_shows_how_far_next_index_went_back() {
 }
 
 #[test]
+fn a_log_that_ends_just_before_the_first_column_does_not_look_empty() {
+    for count in 1..12 {
+        let writes = "+100 ms: write mode=green by c1 to S1\n".repeat(count);
+        let script = format!("servers: 3\nleader: S1\nat 0 ms: crash S3\n{writes}+100 ms: say: Behind.");
+        let shown = text(&row(&table(&script).unwrap(), "S3"));
+        assert!(shown.contains("no-op") || shown.contains("behind"), "{count}: {shown}");
+    }
+}
+
+#[test]
 fn a_follower_that_only_lags_is_not_marked() {
     let script =
         "servers: 3\nat 0 ms: time out S1\nwhen S1 has all matched: write x=1 by c1\nwhen S1 has x=1: say: Committed.";
