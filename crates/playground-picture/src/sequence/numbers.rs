@@ -1,7 +1,4 @@
-//! Draws the captions' numbers in a sequence diagram's margin, each beside the last arrow or badge before its caption.
-//!
-//! The numbers tie an example's captions to the diagram. A [`Stop`] is a caption with its moment, and its `step` counts
-//! simulation steps. A [`Part`] is one thing that has been drawn, such as an arrow or a badge (a box on a lifeline).
+//! Draws the captions' numbers in a sequence diagram's margin, each beside the arrow or badge that its caption is about.
 //!
 //! The diagram is drawn row by row, while the captions wait in a queue. Before each row, [`Numbers::add_before`] draws
 //! the numbers of the captions that precede the row. After the last row, [`Numbers::finish`] draws the rest.
@@ -73,7 +70,7 @@ impl<'a> Numbers<'a> {
     /// Draws a caption's number and keeps later parts below it. If nothing has been drawn since the previous number,
     /// this one gets a row of its own.
     fn draw_number(&mut self, nth: usize, caption: &Stop, canvas: &mut Canvas) {
-        let y = match self.part_to_number(&canvas.parts) {
+        let y = match self.part_to_number(caption, &canvas.parts) {
             Some(part) => part.y,
             None => canvas.next_row_top() + NUMBER_RADIUS + NUMBER_GAP,
         };
@@ -85,15 +82,16 @@ impl<'a> Numbers<'a> {
 
     /// Chooses the part beside which the next number goes, among those drawn since the previous number.
     ///
-    /// The last part that happened entirely after the previous caption is preferred. The very last part may instead be
-    /// a slow message that was sent before that caption.
-    fn part_to_number<'p>(&self, parts: &'p [Part]) -> Option<&'p Part> {
+    /// The best part shows the event that the caption waited for. The next best is the last one that happened entirely
+    /// after the previous caption, since the very last part may be a slow message that was sent before it.
+    fn part_to_number<'p>(&self, caption: &Stop, parts: &'p [Part]) -> Option<&'p Part> {
         let candidates = &parts[self.parts_before..];
-        let Some(previous_step) = self.previous_step else {
-            return candidates.last();
-        };
-        let is_new = |part: &&Part| part.points.iter().all(|(_, at)| at.step > previous_step);
-        candidates.iter().rfind(is_new).or(candidates.last())
+        let is_awaited = |part: &&Part| part.points.iter().any(|(_, at)| at.step == caption.step);
+        let is_new = |part: &&Part| part.points.iter().all(|(_, at)| Some(at.step) > self.previous_step);
+        let awaited = candidates.iter().rfind(is_awaited);
+        awaited
+            .or_else(|| candidates.iter().rfind(is_new))
+            .or(candidates.last())
     }
 }
 
