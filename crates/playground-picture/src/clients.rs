@@ -33,7 +33,7 @@ struct AnswerForm {
     value_width_max: f64,
 }
 
-/// From longest to shortest. Keys and values are abridged first, and only then is the phrase shortened.
+/// From longest to shortest. The phrase is shortened before keys and values become unrecognizable.
 const ANSWER_FORMS: [AnswerForm; 5] = [
     AnswerForm {
         is_long: true,
@@ -44,12 +44,12 @@ const ANSWER_FORMS: [AnswerForm; 5] = [
         value_width_max: 60.0,
     },
     AnswerForm {
-        is_long: true,
-        value_width_max: 40.0,
+        is_long: false,
+        value_width_max: 60.0,
     },
     AnswerForm {
-        is_long: true,
-        value_width_max: 28.0,
+        is_long: false,
+        value_width_max: 40.0,
     },
     AnswerForm {
         is_long: false,
