@@ -167,6 +167,7 @@ test("the figure follows the script, and one click saves the image that the comm
   await expect(image).toHaveAttribute("alt", /replicates.*The end/);
 
   await editor.getByLabel(t("clip.show")).selectOption("logs");
+  await expect(text).toContainText("image: strip");
   await editor.getByLabel(t("clip.steps")).selectOption("step 3");
   await expect(image).toHaveAttribute("alt", "The end.");
   const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);

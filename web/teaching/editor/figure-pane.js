@@ -29,7 +29,12 @@ export class FigurePane {
    */
   constructor(web, setHeading) {
     this.#web = web;
-    this.#picture.addEventListener("change", () => setHeading("show", this.#picture.value));
+    this.#picture.addEventListener("change", () => {
+      const [picture, step] = [this.#picture.value, this.#step.value];
+      setHeading("show", picture);
+      // The default depends on the picture, so keep what the other menu says.
+      setHeading("image", step);
+    });
     this.#step.addEventListener("change", () => setHeading("image", this.#step.value));
     this.#tools.append(this.#picture, this.#step, this.#save);
     this.element.append(this.#tools, this.#sheet);
