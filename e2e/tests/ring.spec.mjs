@@ -251,8 +251,9 @@ function pointUnderOtherLink({ shadowRoot }, ends) {
 }
 
 test("clicking a link cuts that link, even where other links cross above it", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.set("nodes", "9");
+  // A passing message would take the click, so the cluster must stay paused, before its first election.
+  const playground = await Playground.openPaused(page, "index.html?seed=7&nodes=9");
+  await playground.call("seek", 0);
   await playground.host.locator(".ring").scrollIntoViewIfNeeded();
   const cutEnds = () =>
     playground.host.evaluate(({ shadowRoot }) =>
@@ -265,6 +266,7 @@ test("clicking a link cuts that link, even where other links cross above it", as
     await page.mouse.move(at.x, at.y);
     await page.mouse.click(at.x, at.y);
     await expect.poll(cutEnds).toEqual([ends]);
+    expect((await playground.call("snapshot")).playing).toBe(false);
     await playground.host.locator("button.heal").click();
     await expect.poll(cutEnds).toEqual([]);
   }
