@@ -1,4 +1,4 @@
-//! Draws the captions' numbers in a sequence diagram's margin, each beside the arrow or badge that its caption is about.
+//! Draws the captions' numbers in a sequence diagram's margin, each beside the arrow or badge that it refers to.
 //!
 //! The diagram is drawn row by row, while the captions wait in a queue. Before each row, [`Numbers::add_before`] draws
 //! the numbers of the captions that precede the row. After the last row, [`Numbers::finish`] draws the rest.
