@@ -266,6 +266,16 @@ test("an image and a list of copied files from release f585d304 are still read",
   assert.equal(exists("site/old.js"), false);
 });
 
+test("an image from release b27cf527 is still read, even if only its attribute has the script", () => {
+  const image = readFileSync(repoPath("e2e/package/released/b27cf527.svg"), "utf8");
+  const withoutMetadata = image.replace(/<metadata.*<\/metadata>/, "");
+  assert.notEqual(withoutMetadata, image);
+  for (const svg of [image, withoutMetadata]) {
+    write("learner.raft", sourceIn(svg).script);
+    assert.match(render().stdout, /A leader in the minority cannot commit/);
+  }
+});
+
 test("the README and the gallery show current figures, and their scripts", () => {
   const { status, stderr } = runCli("render", repoPath("docs"), "--check");
   assert.equal(status, 0, `${stderr}Run: node dist/cli.mjs render docs`);

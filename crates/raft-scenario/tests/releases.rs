@@ -73,7 +73,7 @@ fn scenarios_of_early_releases_hold() {
 
 #[test]
 fn scenarios_of_later_releases_keep_their_histories() {
-    for release in ["dc2a0e0c", "129c5561", "f6458532", "f585d304"] {
+    for release in ["dc2a0e0c", "129c5561", "f6458532", "f585d304", "b27cf527"] {
         let played = play_release(release);
         assert_eq!(played.scenario_count, 109, "{release}");
         assert!(played.changed.is_empty(), "{release}: {:?}", played.changed);
@@ -95,7 +95,8 @@ fn judge_solution(puzzle: &Play, solution: &Play) -> Verdict {
 #[test]
 fn released_solutions_solve_the_current_puzzles() {
     let mut count = 0;
-    for ReleasedScenario { name, text, .. } in ["129c5561", "f6458532", "f585d304"].into_iter().flat_map(read_release) {
+    let releases = ["129c5561", "f6458532", "f585d304", "b27cf527"];
+    for ReleasedScenario { name, text, .. } in releases.into_iter().flat_map(read_release) {
         let released = Scenario::parse(&text).unwrap();
         let name = name.rsplit('/').next().unwrap().trim_end_matches(".raft");
         if released.puzzle.is_none() {
@@ -107,7 +108,7 @@ fn released_solutions_solve_the_current_puzzles() {
         assert!(matches!(verdict, Verdict::Solved { .. }), "{name}: {verdict:?}");
         count += 1;
     }
-    assert_eq!(count, 3 * 16, "16 puzzles in each release");
+    assert_eq!(count, releases.len() * 16, "16 puzzles in each release");
 }
 
 /// This puzzle has no `version:` line and relies on an older default for "manual snapshot reserve". It fails under
