@@ -166,6 +166,7 @@ for (const kilobytes of [270, 1_990]) {
     const playground = await visit(page, figureHtml(poster));
     await expectPixels(playground, expected, "with a poster");
 
+    await playground.hurry();
     await playground.button(t("examples.next")).click();
     await expect(playground.host.locator(".caption > .now")).toHaveText("south has the log too.");
     expect(await errors(page)).toEqual([]);

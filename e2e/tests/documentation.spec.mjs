@@ -79,6 +79,7 @@ test("a file gives a figure with its names, notes and code, at one height", asyn
   const height = await heightOf(figure);
   expect(height).toBeLessThan(400);
 
+  await figure.hurry();
   await figure.button(t("examples.next")).click();
   await expect(caption(figure).locator("code")).toHaveText("member add");
   await expect(figure.host.getByText("never started")).toBeVisible();
@@ -97,7 +98,7 @@ test("a file gives a figure with its names, notes and code, at one height", asyn
 
 for (const attributes of ['src="figure.raft"', 'src="figure.raft" show="ring"', 'nodes="3" at="1 s"']) {
   test(`a click plays on, and one button starts over: ${attributes}`, async ({ page }) => {
-    const figure = await openLiveFigure(page, `<raft-playground ${attributes} speed="5"></raft-playground>`);
+    const figure = await openLiveFigure(page, `<raft-playground ${attributes} speed="1"></raft-playground>`);
     const before = await figure.snapshot();
     const height = await heightOf(figure);
     await expect(figure.host.getByText(t("examples.click_to_crash"))).toBeVisible();
@@ -288,6 +289,7 @@ test("an iframe opens a file at a step", async ({ page }) => {
 
 test("Share gives readable code that opens at the first caption", async ({ page }) => {
   const figure = await Playground.open(page);
+  await figure.hurry();
   await figure.set("scenario", SCRIPT);
   await expect(figure.host.locator(".said")).toContainText("infra1 leads.");
 
@@ -359,6 +361,7 @@ at 0 ms:
   const figure = await openArticle(page, '<raft-playground src="figure.raft"></raft-playground>', script);
   const column = (index) => figure.host.locator(`th[data-column="${index}"]`);
   await expect(column(3)).toBeInViewport({ ratio: 1 });
+  await figure.hurry();
   await figure.host.getByRole("button", { name: t("examples.next") }).click();
   await expect(column(30)).toBeInViewport();
 });

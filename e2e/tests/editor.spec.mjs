@@ -55,6 +55,7 @@ test("the cluster follows the script under a strict policy, and the editor loads
 
   await page.keyboard.press("ArrowUp");
   await expect.poll(() => roleOf(playground, 1)).toBe("leader");
+  await playground.hurry();
   await playground.button(t("examples.next")).click();
   await expect(playedLine).toContainText("The new leader has x=1 too.");
 

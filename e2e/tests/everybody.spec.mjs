@@ -14,6 +14,7 @@ test("a write and its answer are announced, and slider and search announcements 
   await expect(status).toContainText(t("story.client_asked_to_write", 1, ANY, "x=1"));
   await expect(playground.slider()).toHaveAttribute("aria-valuetext", t("story.client_asked_to_write", 1, ANY, "x=1"));
 
+  await playground.hurry();
   // K starts playback.
   await press(page, "k");
   await expect(status).toContainText(t("story.client_received", 1, ANY, t("story.written", "x=1")));

@@ -142,6 +142,7 @@ test("a rule example shows a violation with the rule off and none with it on", a
   await expect(verdicts).toContainText(inOrder(t("examples.violated", ANY), t("properties.all_hold", 9)));
 
   const violation = await playground.call("getState");
+  await playground.hurry();
   await guideButton(playground, t("examples.same_with_rule")).click();
   await expect(guide(playground)).toContainText(t("examples.with_rule", ANY));
   await expect(playground.host.locator(".verdict")).not.toHaveClass(/violated/);

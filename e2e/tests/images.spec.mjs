@@ -343,6 +343,7 @@ for (const { address, reopenedStep } of [
     const playground = await Playground.openPaused(page);
     await dropImage(page, '<svg xmlns="http://www.w3.org/2000/svg"/>');
     await expect(playground.host.getByRole("alert")).toContainText(t("loading.image_without_script"));
+    await playground.hurry();
     await dropImage(page, svg);
     await expect(playground.host.locator(".editor .cm-content")).toContainText(`image: step ${step}`);
     await expect.poll(async () => (await playground.snapshot()).example?.step).toBe(reopenedStep);

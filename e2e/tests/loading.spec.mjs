@@ -71,6 +71,8 @@ isolated("the button and `ready` both retry a failed load", async ({ page, watch
   await expect.poll(isReady).toBe(true);
   await first.button(t("loading.try_again")).click();
   await first.button(t("controls.play")).click();
+  await expect(first.button(t("controls.pause"))).toBeVisible();
+  await first.hurryUntil("somebody leads");
   await expect(first.host.locator(".headline")).toContainText(t("headline.has_won", ANY));
 });
 
@@ -202,6 +204,8 @@ test("a cached script whose files are gone offers a reload, which loads the new 
 
   await first.button(t("loading.reload")).click();
   await first.button(t("controls.play")).click();
+  await expect(first.button(t("controls.pause"))).toBeVisible();
+  await first.hurryUntil("somebody leads");
   await expect(first.host.locator(".headline")).toContainText(t("headline.has_won", ANY));
 });
 

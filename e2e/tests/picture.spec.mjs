@@ -38,6 +38,7 @@ test("the default embed shows the logs and a headline, and `guide` shows the lis
 
   const leader = await playground.leader();
   await playground.shape(leader).click();
+  await playground.call("pause");
   const headline = playground.host.locator(".headline");
   await expect(headline).toContainText(`S${leader} is down`);
   await expect(playground.story()).toHaveCount(0);

@@ -69,9 +69,14 @@ export class Playground {
     return this.host.evaluate((element, [name, value]) => element.setAttribute(name, value), [attribute, value]);
   }
 
-  /** Sets playback to real time, which is fast enough for a test to wait for a whole election. */
+  /** Sets playback to real time, so that an election or an example's step takes a fraction of a second. */
   hurry() {
     return this.set("speed", "1");
+  }
+
+  /** Hurries until a condition of the scenario language holds, and pauses there. For states that don't last. */
+  hurryUntil(condition) {
+    return this.call("command", `--speed=1 --until=${condition}`);
   }
 
   /** The shape that crashes or restarts a server when clicked. */

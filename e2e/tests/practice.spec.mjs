@@ -28,6 +28,7 @@ test("a puzzle in an element can be solved by keyboard and fires `raft-solved`",
 
 test("a guess resumes playback and gets its answer, in an example and in a live cluster", async ({ page }) => {
   const playground = await Playground.open(page, "index.html#example=split-vote&step=1");
+  await playground.hurry();
   const choices = playground.host.getByRole("group", { name: t("practice.your_guess") });
   await choices.getByRole("button", { name: "S1" }).click();
   await expect(panel(playground)).toContainText(inOrder(t("practice.wrong", "S1", "Nobody"), "Two votes each"));
@@ -36,7 +37,6 @@ test("a guess resumes playback and gets its answer, in an example and in a live 
   await playground.button(t("examples.step_of", 3, 3)).click();
   await playground.button(t("examples.close")).click();
   await playground.call("seek", 1_000_000);
-  await playground.hurry();
   await playground.fromMore(t("practice.ask_me"));
   await playground.shape(await playground.leader()).click();
   const question = playground.host.locator(".prediction");
@@ -64,6 +64,7 @@ test("predictions show that they are on, and a question waits for the last heart
   await playground.fromMore(t("practice.ask_me"));
   const question = playground.host.locator(".prediction");
   await expect(question).toContainText(t("practice.questions_are_on"));
+  await playground.hurry();
   await playground.shape(leader).click();
   await expect(question).toContainText(t("practice.who_asks_first", leader));
   expect(await heartbeats()).toEqual([]);

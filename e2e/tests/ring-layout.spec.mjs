@@ -144,6 +144,8 @@ test("the legend names the last messages, and adds new signs without moving the 
   const before = await bounds();
   await playground.call("write", "x", "1");
   await expect(signs.getByText(t("ring.legend_request"))).toBeVisible();
+  // Playback goes on, because only then does the legend reserve room for new signs.
+  await playground.call("command", "--skip-to=the leader sent answer to c1 --play");
   await expect(signs.getByText(t("ring.legend_answer"))).toBeVisible();
   expect(await bounds()).toEqual(before);
   await page.keyboard.press("Escape");

@@ -232,6 +232,7 @@ isolated(
     await expect(figure.host.locator(".ring")).toHaveCount(0);
     await expect(row(figure, APPEND)).toHaveCount(0);
 
+    await figure.hurry();
     await figure.button(t("examples.next")).click();
     await expect(figure.host.locator(".caption > .now")).toHaveText(CAPTIONS[1]);
     await expectInView(figure, row(figure, APPEND));
@@ -239,7 +240,6 @@ isolated(
     await figure.button(t("sequence.crash", "S1")).click();
     await expect(row(figure, t("sequence.with_colon", "S1", t("sequence.crashes")))).toBeAttached();
     await expect(figure.button(t("sequence.restart", "S1"))).toBeVisible();
-    await figure.hurry();
     await expect(row(figure, t("sequence.with_colon", /S[23]/, t("sequence.leader")))).toBeAttached();
   },
 );

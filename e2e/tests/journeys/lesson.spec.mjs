@@ -94,6 +94,7 @@ async function presentLesson(hall, preparedHash, stop) {
       if (!(await part.filter({ hasText: text }).count())) await press(key);
       await expect(part).toContainText(text, { timeout: 1_000 });
     }).toPass();
+  await hall.hurry();
   await expect(lesson).toContainText(inOrder(t("lesson.nth_of", 1, 2), "A slow disk", "Who has to wait?"));
   await expect(hall.guide).toContainText("What about S3?");
   await stop("the lesson from its link", hall.page);
@@ -144,6 +145,7 @@ async function answerQuestion(hall, { leader, preparedHash }, stop) {
   await hall.slider().press("PageDown");
   await expect.poll(() => hall.history()).toBe(preparedHash);
 
+  await hall.hurry();
   await hall.host
     .getByRole("button", { name: anyOf(t("lesson.go_to", 1, ANY), t("lesson.go_to_ticked", 1, ANY)) })
     .click();
