@@ -239,7 +239,7 @@ fn build_with_german(texts: &str) -> Result<[String; 2], String> {
 }
 
 #[test]
-fn added_languages_fall_back_to_english() {
+fn added_languages_fall_back_to_english_when_built_with_cargo() {
     let [chinese, german] =
         build_with_german("language.name = Deutsch\nstory.elected = {server:name} führt in Term {term}").unwrap();
     assert!(german.contains("\n{0:name} führt in Term {1}\n"), "a translated text");

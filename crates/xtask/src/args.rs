@@ -114,8 +114,11 @@ fn test() -> Command {
     Command::new("test")
         .about("Run all native and browser tests")
         .arg(
-            switch("quick", "Run every crate's tests with fewer seeds, and the journeys")
-                .conflicts_with_all(["native", "browser"]),
+            switch(
+                "quick",
+                "Test the page's crates with fewer seeds, and run each journey once",
+            )
+            .conflicts_with_all(["native", "browser"]),
         )
         .arg(
             switch(
@@ -127,6 +130,13 @@ fn test() -> Command {
         .arg(
             switch("rest", "Run only the stages that --quick leaves out")
                 .conflicts_with_all(["quick", "journeys", "native", "browser"]),
+        )
+        .arg(
+            switch(
+                "ci",
+                "Run a shorter --rest, on the page that `serve` builds; CI runs this after --quick",
+            )
+            .conflicts_with_all(["quick", "journeys", "rest", "native", "browser"]),
         )
         .arg(switch("native", "Run only the tests that don't need a browser"))
         .arg(switch("browser", "Build the page and run only the browser tests"))

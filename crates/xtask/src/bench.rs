@@ -66,8 +66,3 @@ fn in_browser() -> TaskResult {
     page::build()?;
     browser::script("bench", "about 10 minutes")
 }
-
-/// Checks that the browser benchmark still gets the load that it asks for. It times nothing, and needs the built page.
-pub(crate) fn check_load() -> TaskResult {
-    process::run(browser::command("bench", "a few seconds")?.args(["--", "load"]))
-}

@@ -5,7 +5,28 @@ use std::process::Command;
 
 use crate::process::{self, TaskResult};
 
-/// `cargo test` in the profile that all stages share, so that nothing is compiled twice.
+/// The crates that the page is made of, except `web`, which is built only for WebAssembly.
+/// Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
+pub(crate) const PAGE_CRATES: [&str; 11] = [
+    "guess-encoding",
+    "page-assets",
+    "playground-model",
+    "playground-picture",
+    "playground-text",
+    "playground-view",
+    "raft-core",
+    "raft-experiments",
+    "raft-playground",
+    "raft-scenario",
+    "raft-sim",
+];
+
+/// The options of cargo that select them. Commands that use this selection share one build.
+pub(crate) fn page_crates() -> String {
+    PAGE_CRATES.map(|name| format!("-p {name}")).join(" ")
+}
+
+/// `cargo test` in the profile that the stages share, so that nothing is compiled twice.
 pub(crate) fn cargo_test(words: &str) -> Command {
     process::cargo(&format!("test --locked --no-fail-fast --profile suite {words}"))
 }

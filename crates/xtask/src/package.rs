@@ -4,6 +4,8 @@
 //! - a copy of each WebAssembly file as a script, for bundlers;
 //! - the manifest, the types and the README from `web/npm/`.
 
+use std::path::Path;
+
 use base64::prelude::{BASE64_STANDARD, Engine};
 
 use crate::files::{self, Files};
@@ -27,7 +29,10 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         tools::require(tools::FOR_PAGE)?;
         page::build()?;
     }
-    make(flags.get_one::<String>("page").map(String::as_str))?;
+    make(
+        &page::dist_folder(),
+        flags.get_one::<String>("page").map(String::as_str),
+    )?;
     say::line(
         "\nThe package is in target/npm.\nTo pack it into a tarball: npm pack ./target/npm\nTo publish it: npm \
          publish ./target/npm",
@@ -35,9 +40,9 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     Ok(())
 }
 
-/// Makes the folder from the built page. Links lead to the page at this address.
-pub(crate) fn make(address: Option<&str>) -> TaskResult {
-    let mut files = files::read(&page::dist_folder())?;
+/// Makes the folder from the page in `built`. Links lead to the page at `address`.
+pub(crate) fn make(built: &Path, address: Option<&str>) -> TaskResult {
+    let mut files = files::read(built)?;
     // Link previews only work on a site that knows its address.
     files.retain(|name, _| !name.starts_with("preview-"));
     files.extend(packed_programs(&files));

@@ -3,23 +3,21 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::artifacts::Artifacts;
 use crate::flags::Flags;
 use crate::process::{self, TaskResult};
-use crate::say;
 use crate::serve::DEFAULT_PORT;
+use crate::{native, say};
 
 // The player's exit codes.
 const HAS_FAILURES: i32 = 1;
 const UNPLAYABLE: i32 = 2;
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
-    let player = format!("target/suite/examples/play{}", std::env::consts::EXE_SUFFIX);
-    if !process::root().join(player).is_file() {
-        say::note("building the player: a few minutes the first time");
-    }
+    let player = build_player()?;
     let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
-    let status = command(file, flags).status();
-    let status = status.map_err(|error| format!("cargo could not be started: {error}"))?;
+    let status = command(&player, file, flags).status();
+    let status = status.map_err(|error| format!("the scenario player could not be started: {error}"))?;
     let file = file.display();
     match status.code() {
         Some(0) => Ok(()),
@@ -29,11 +27,20 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     }
 }
 
-fn command(file: &Path, flags: &Flags) -> Command {
-    let manifest = process::root().join("Cargo.toml");
-    // Without `--package`, cargo chooses the same features as for the tests and reuses their build.
-    let mut command = process::cargo("run --quiet --locked --profile suite --example play --manifest-path");
-    command.arg(manifest).arg("--").arg(file);
+/// Builds the player in the same way as the tests, so that it reuses their build.
+fn build_player() -> Result<PathBuf, String> {
+    let name = format!("play{}", std::env::consts::EXE_SUFFIX);
+    if !process::root().join("target/suite/examples").join(&name).is_file() {
+        say::note("building the player: a few minutes the first time");
+    }
+    let packages = native::page_crates();
+    let build = format!("build --quiet --locked --profile suite {packages} --example play");
+    Artifacts::build(process::cargo(&build))?.file(&name)
+}
+
+fn command(player: &Path, file: &Path, flags: &Flags) -> Command {
+    let mut command = process::program(player);
+    command.arg(file);
     for name in ["all-rules", "events", "code"] {
         if flags.get_flag(name) {
             command.arg(format!("--{name}"));
@@ -64,9 +71,10 @@ mod tests {
     /// The arguments that the player receives for this `xtask` command line.
     fn words(line: &str) -> Vec<String> {
         let flags = args::tests::flags(line);
-        let command = command(flags.get_one::<PathBuf>("file").expect("a file is named"), &flags);
+        let file = flags.get_one::<PathBuf>("file").expect("a file is named");
+        let command = command(Path::new("play"), file, &flags);
         let words = command.get_args().map(|word| word.to_string_lossy().into_owned());
-        words.skip_while(|word| word != "--").skip(1).collect()
+        words.collect()
     }
 
     #[test]

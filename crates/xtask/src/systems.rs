@@ -42,7 +42,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM, &needs].concat())?;
 
     page::build()?;
-    package::make(None)?;
+    package::make(&page::dist_folder(), None)?;
     let mut tests = browser::command("systems", "about 10 minutes for all systems")?;
     tests
         .env("PATH", tools::path())

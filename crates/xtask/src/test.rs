@@ -2,6 +2,8 @@
 //!
 //! After a failure the other stages still run, so that one run shows everything that is wrong.
 
+mod crates;
+mod plan;
 mod report;
 mod stages;
 
@@ -11,12 +13,12 @@ use crate::flags::Flags;
 use crate::process::TaskResult;
 use crate::say;
 use crate::tools::{self, Tool};
+use plan::Plan;
 use report::{Report, Verdict};
-use stages::{PAGE_BUILD, STAGES, Setup, Stage, Suite};
+use stages::{PAGE_BUILD, Setup, Stage};
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
-    let suites = chosen_suites(flags);
-    let stages: Vec<&Stage> = STAGES.iter().filter(|stage| suites.contains(&stage.suite)).collect();
+    let Plan { stages, page, is_brief } = Plan::new(flags);
     // Some native tests run JavaScript too.
     tools::require(&[&tools::NODE])?;
     let tools_of = |stage: &&Stage| [&stage.needs.concat(), stage.some_tests_need].concat();
@@ -35,6 +37,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
     let setup = &Setup {
         missing,
+        page,
+        is_brief,
         throttle: flags.get_one("throttle").copied().unwrap_or(1),
         repeat: flags.get_one("repeat").copied().unwrap_or(1),
     };
@@ -42,8 +46,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
     say::step("summary");
     say::line(&report.table());
-    if flags.get_flag("quick") {
-        say::line(&quick_run_note());
+    if let Some(note) = plan::omissions(flags) {
+        say::line(&note);
     }
     say::line(&report.totals());
     report.outcome()
@@ -73,89 +77,4 @@ fn run_stages(stages: &[&Stage], setup: &Setup, report: &mut Report) {
             });
         }
     });
-}
-
-/// The suites that the flags select.
-///
-/// `--native` and `--browser` together mean the same as neither.
-fn chosen_suites(flags: &Flags) -> &'static [Suite] {
-    if flags.get_flag("quick") {
-        return &[Suite::QuickNative, Suite::Journeys];
-    }
-    if flags.get_flag("journeys") {
-        return &[Suite::Journeys];
-    }
-    if flags.get_flag("rest") {
-        return &[Suite::Native, Suite::Browser];
-    }
-    match (flags.get_flag("native"), flags.get_flag("browser")) {
-        (true, false) => &[Suite::FullNative, Suite::Native],
-        (false, true) => &[Suite::OptimizedJourneys, Suite::Browser],
-        _ => &[
-            Suite::FullNative,
-            Suite::Native,
-            Suite::OptimizedJourneys,
-            Suite::Browser,
-        ],
-    }
-}
-
-/// Tells the user which stages `--quick` has left out.
-fn quick_run_note() -> String {
-    let (quick, others): (Vec<&Stage>, Vec<&Stage>) = STAGES
-        .iter()
-        .partition(|stage| matches!(stage.suite, Suite::QuickNative | Suite::Journeys));
-    let names: Vec<&str> = others
-        .iter()
-        .map(|stage| stage.name)
-        .filter(|name| quick.iter().all(|stage| stage.name != *name))
-        .collect();
-    format!(
-        "--quick used fewer seeds, and left out: {}.\nRun everything with `cargo xtask test`.\n",
-        names.join(", ")
-    )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::args::tests::flags;
-
-    #[test]
-    fn the_quick_and_the_plain_run_together_cover_every_stage() {
-        let covered = ["test --quick", "test"]
-            .map(|line| chosen_suites(&flags(line)))
-            .concat();
-        assert!(STAGES.iter().all(|stage| covered.contains(&stage.suite)));
-        assert_eq!(
-            chosen_suites(&flags("test --native --browser")),
-            chosen_suites(&flags("test"))
-        );
-        assert_eq!(chosen_suites(&flags("test --journeys --throttle 4")), [Suite::Journeys]);
-    }
-
-    #[test]
-    fn the_quick_run_and_the_rest_run_each_test_once() {
-        let names = |lines: &[&str]| {
-            let suites = lines.iter().flat_map(|line| chosen_suites(&flags(line)));
-            let stages = suites.flat_map(|suite| STAGES.iter().filter(move |stage| stage.suite == *suite));
-            let mut names: Vec<&str> = stages
-                .map(|stage| stage.name)
-                .filter(|&name| name != PAGE_BUILD)
-                .collect();
-            names.sort_unstable();
-            names
-        };
-        assert_eq!(names(&["test --quick", "test --rest"]), names(&["test"]));
-    }
-
-    #[test]
-    fn the_quick_run_names_only_what_it_left_out() {
-        let note = quick_run_note();
-        assert!(
-            note.contains("packaged core") && note.contains("Firefox tests"),
-            "{note}"
-        );
-        assert!(!note.contains("native tests") && !note.contains(PAGE_BUILD), "{note}");
-    }
 }

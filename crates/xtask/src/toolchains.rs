@@ -4,11 +4,10 @@
 //! Those tests are marked `#[ignore]`, so they never pass without running. The end of a test's name says which
 //! toolchain it needs.
 
-use crate::process::{self, TaskResult};
-use crate::{native, say};
+use crate::process;
 
 pub(crate) struct Toolchain {
-    name: &'static str,
+    pub(crate) name: &'static str,
     /// The toolchain is installed if one of these commands succeeds.
     probes: &'static [&'static str],
     /// How the names of its tests end.
@@ -50,10 +49,6 @@ pub(crate) const ABSENT: Toolchain = Toolchain {
 
 const ALL: [Toolchain; 4] = [PYTHON, GO, GO_FOR_LABS, JAVA];
 
-/// The arguments of `cargo test` that select the ignored tests. They name no package, so that cargo reuses the build
-/// of the native tests.
-const IGNORED_TESTS: &str = "--quiet --test integration -- --ignored";
-
 impl Toolchain {
     /// The reason to skip this toolchain's tests, or `None` if it is installed.
     pub(crate) fn absence(&self) -> Option<String> {
@@ -63,18 +58,9 @@ impl Toolchain {
         Some(format!("{} is not installed", self.name))
     }
 
-    /// Runs this toolchain's tests. Cargo cannot filter by suffix, so they are listed first and then named exactly.
-    pub(crate) fn test(&self) -> TaskResult {
-        say::step(&format!("running the tests that need {}", self.name));
-        let list = process::read(native::cargo_test(IGNORED_TESTS).args(["--list", "--format=terse"]))?;
-        let mut tests = native::cargo_test(IGNORED_TESTS);
-        tests.arg("--exact").args(self.tests_in(&list)?);
-        native::run(tests)
-    }
-
     /// Selects this toolchain's tests from the list of ignored tests, whose lines look like `helper_in_go: test`.
     /// Fails if there are none, or if some test belongs to no toolchain and would therefore never run.
-    fn tests_in<'a>(&self, list: &'a str) -> Result<Vec<&'a str>, String> {
+    pub(crate) fn tests_in<'a>(&self, list: &'a str) -> Result<Vec<&'a str>, String> {
         let mut own = Vec::new();
         for name in list.lines().filter_map(|line| line.strip_suffix(": test")) {
             if !ALL.iter().any(|toolchain| name.ends_with(toolchain.suffix)) {

@@ -4,7 +4,9 @@
 
 import { ANY, anyOf, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
-import { journey, Visitor } from "./journey.mjs";
+import { journeys, Visitor } from "./journey.mjs";
+
+const journey = journeys({ quickOn: "desktop" });
 
 journey("a first visit, through the first steps and the tour", async ({ page, stop, watch }) => {
   const visitor = await Visitor.arrive(page);

@@ -4,7 +4,9 @@
 
 import { ANY, anyOf, inOrder, startingWith, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
-import { journey, Visitor } from "./journey.mjs";
+import { journeys, Visitor } from "./journey.mjs";
+
+const journey = journeys({ quickOn: "phone" });
 
 journey("three puzzles in a row", async ({ page, stop, stranger }) => {
   const student = await Visitor.arrive(page);

@@ -173,7 +173,11 @@ impl Verdict {
     /// Runs a stage.
     pub(super) fn of(stage: &Stage, setup: &Setup) -> Verdict {
         let started = Instant::now();
-        match (stage.run)(setup) {
+        let run = match stage.sample {
+            Some(sample) if setup.is_brief => sample,
+            _ => stage.run,
+        };
+        match run(setup) {
             Ok(()) => Verdict::Passed(started.elapsed()),
             Err(reason) => Verdict::Failed(started.elapsed(), reason),
         }
@@ -195,6 +199,7 @@ mod tests {
 
     use super::super::stages::Suite;
     use super::*;
+    use crate::page::profile::Profile;
     use crate::tools::{CHINESE_FONT, CHROMIUM, FIREFOX, WASM_TARGET};
 
     const PASSES: Stage = Stage::new("passes", Suite::Native, |_| Ok(()));
@@ -208,6 +213,8 @@ mod tests {
         let mut report = Report::new(&*MISSING);
         let setup = Setup {
             missing: &*MISSING,
+            page: Profile::Quick,
+            is_brief: false,
             throttle: 1,
             repeat: 1,
         };
@@ -224,6 +231,24 @@ mod tests {
     fn one_failure_fails_the_run() {
         check(&[&PASSES, &PASSES], "2 passed, 0 failed");
         check(&[&FAILS, &PASSES], "1 passed, 1 failed");
+    }
+
+    #[test]
+    fn only_a_brief_run_uses_the_sample() {
+        let stage = Stage {
+            sample: Some(PASSES.run),
+            ..FAILS
+        };
+        for is_brief in [true, false] {
+            let setup = Setup {
+                missing: &[],
+                page: Profile::Quick,
+                is_brief,
+                throttle: 1,
+                repeat: 1,
+            };
+            assert_eq!(Verdict::of(&stage, &setup).is_pass(), is_brief);
+        }
     }
 
     #[test]

@@ -1,15 +1,16 @@
 //! The stages of `cargo xtask test`: what each one needs, and what it runs.
 //!
 //! A *stage* is one job, such as building the page or running the Go tests. Each belongs to a *suite*, and the
-//! command's options choose the suites. A name appears twice in `STAGES` if two suites do that job differently.
+//! command's options choose the suites.
 
 use std::process::Command;
 
+use super::crates;
 use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};
 use crate::toolchains::{GO, GO_FOR_LABS, JAVA, PYTHON, Toolchain};
 use crate::tools::{self, Missing, Tool};
-use crate::{bench, browser, native, package, page, say, site, size};
+use crate::{browser, package, page, say, site, size};
 
 pub(super) struct Stage {
     pub(super) name: &'static str,
@@ -23,12 +24,18 @@ pub(super) struct Stage {
     /// The name of the stage that has to pass first.
     pub(super) after: Option<&'static str>,
     pub(super) run: fn(&Setup) -> TaskResult,
+    /// Replaces `run` in a brief run: only enough tests to notice that the stage's subject is broken.
+    pub(super) sample: Option<fn(&Setup) -> TaskResult>,
 }
 
 /// What a stage needs to know about this run.
 pub(super) struct Setup<'a> {
     /// The tools that are not installed.
     pub(super) missing: &'a [Missing],
+    /// The build that the browser tests open.
+    pub(super) page: Profile,
+    /// Whether searches use fewer seeds, and the stages that have a sample run only that.
+    pub(super) is_brief: bool,
     /// How many times slower the page's processor is in the Chromium tests.
     pub(super) throttle: u8,
     /// How many times each Chromium test runs.
@@ -46,49 +53,71 @@ impl Stage {
             toolchain: None,
             after: None,
             run,
+            sample: None,
         }
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Suite {
-    /// Every crate's tests, with fewer seeds.
-    QuickNative,
-    /// Every crate's tests, with all seeds.
-    FullNative,
+    /// The tests of the crates that the page is made of.
+    PageCrates,
     /// The other tests that need no browser.
     Native,
-    /// Only the journeys (browser tests that follow a user through a whole task), on the page that `serve` builds.
+    PageBuild,
+    /// The stages that compress the page, which is slow and says nothing unless the page is optimized.
+    Compressed,
+    /// Each journey (a browser test that follows a user through a whole task), on either a desktop or a phone.
     Journeys,
-    /// The journeys, on the optimized page.
-    OptimizedJourneys,
-    /// The other tests of the optimized page.
+    /// Each journey on its other screen.
+    OtherScreens,
+    /// The other tests of the page.
     Browser,
 }
 
 pub(super) const PAGE_BUILD: &str = "page build";
 
-/// These variables shorten the longest searches. Every test still runs.
-const FEWER_SEEDS: &[(&str, &str)] = &[("QUICK_TESTS", "1"), ("CLAIM_SEEDS", "12"), ("PROPTEST_CASES", "100")];
+const PYTHON_SAMPLE: &[&str] = &[
+    "helpers::helper_in_python",
+    "run::programs::correct_server_in_python",
+    "run::programs::a_finding_has_its_seed_its_trace_and_a_link_in_python",
+    "run::programs::maelstrom::maelstrom_node_in_python",
+];
+const GO_SAMPLE: &[&str] = &["helpers::helpers_in_go", "run::programs::correct_server_in_go"];
+const LAB_SAMPLE: &[&str] = &[
+    "run::lab::correct_solutions_pass_in_a_lab",
+    "run::lab::a_failure_repeats_and_replays_in_a_lab",
+    "run::lab::our_sources_pass_the_linters_in_a_lab",
+];
+const FIREFOX_SAMPLE: &[&str] = &["cluster.spec", "page.spec", "same-bits.spec"];
 
 pub(super) const STAGES: &[Stage] = &[
-    Stage::new("native tests", Suite::QuickNative, |_| test_crates(FEWER_SEEDS)),
-    Stage::new("native tests", Suite::FullNative, |_| test_crates(&[])),
+    Stage::new("page crates", Suite::PageCrates, |setup| {
+        crates::test_page_crates(setup.is_brief)
+    }),
+    Stage::new("doc tests", Suite::Native, |_| crates::test_docs()),
+    Stage::new("other builds", Suite::Native, |_| crates::test_other_builds()),
+    Stage::new("other crates", Suite::Native, |setup| {
+        crates::test_other_crates(setup.is_brief)
+    }),
     Stage {
         toolchain: Some(&PYTHON),
-        ..Stage::new("Python tests", Suite::Native, |_| PYTHON.test())
+        sample: Some(|_| crates::test_with(&PYTHON, Some(PYTHON_SAMPLE))),
+        ..Stage::new("Python tests", Suite::Native, |_| crates::test_with(&PYTHON, None))
     },
     Stage {
         toolchain: Some(&GO),
-        ..Stage::new("Go tests", Suite::Native, |_| GO.test())
+        sample: Some(|_| crates::test_with(&GO, Some(GO_SAMPLE))),
+        ..Stage::new("Go tests", Suite::Native, |_| crates::test_with(&GO, None))
     },
     Stage {
         toolchain: Some(&GO_FOR_LABS),
-        ..Stage::new("lab tests", Suite::Native, |_| GO_FOR_LABS.test())
+        sample: Some(|_| crates::test_with(&GO_FOR_LABS, Some(LAB_SAMPLE))),
+        ..Stage::new("lab tests", Suite::Native, |_| crates::test_with(&GO_FOR_LABS, None))
     },
     Stage {
         toolchain: Some(&JAVA),
-        ..Stage::new("Java tests", Suite::Native, |_| JAVA.test())
+        ..Stage::new("Java tests", Suite::Native, |_| crates::test_with(&JAVA, None))
     },
     Stage {
         needs: &[&[&tools::BARE_METAL_TARGET]],
@@ -97,35 +126,37 @@ pub(super) const STAGES: &[Stage] = &[
     Stage::new("packaged core", Suite::Native, |_| test_packaged_core()),
     Stage {
         needs: &[tools::FOR_PAGE],
-        ..Stage::new(PAGE_BUILD, Suite::Journeys, |_| {
-            page::build_with(Profile::Quick).map(drop)
+        ..Stage::new(PAGE_BUILD, Suite::PageBuild, |setup| match setup.page {
+            Profile::Quick => page::build_with(Profile::Quick).map(drop),
+            Profile::Optimized => page::build(),
+        })
+    },
+    Stage {
+        after: Some(PAGE_BUILD),
+        ..Stage::new("size budgets", Suite::Compressed, |_| size::check())
+    },
+    Stage {
+        needs: &[tools::FOR_CHROMIUM],
+        some_tests_need: &[&tools::CHINESE_FONT],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("journeys", Suite::Journeys, |setup| {
+            test_in_chromium(&["journeys/", "--grep=@quick"], "about 2 minutes", setup)
         })
     },
     Stage {
         needs: &[tools::FOR_CHROMIUM],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
-        ..Stage::new("journeys", Suite::Journeys, test_journeys)
-    },
-    Stage {
-        needs: &[tools::FOR_PAGE],
-        ..Stage::new(PAGE_BUILD, Suite::Browser, |_| page::build())
-    },
-    Stage {
-        after: Some(PAGE_BUILD),
-        ..Stage::new("size budgets", Suite::Browser, |_| size::check())
+        ..Stage::new("other screens", Suite::OtherScreens, |setup| {
+            test_in_chromium(&["journeys/", "--grep-invert=@quick"], "about 2 minutes", setup)
+        })
     },
     Stage {
         needs: &[tools::FOR_CHROMIUM],
         after: Some(PAGE_BUILD),
-        ..Stage::new("benchmark load", Suite::Browser, |_| bench::check_load())
-    },
-    Stage {
-        needs: &[tools::FOR_CHROMIUM],
-        some_tests_need: &[&tools::CHINESE_FONT],
-        after: Some(PAGE_BUILD),
-        ..Stage::new("journeys", Suite::OptimizedJourneys, |setup| {
-            test_in_chromium(e2e_script("test", "about 3 minutes", setup)?, setup, "journeys/")
+        // Checks that the browser benchmark still gets the load that it asks for. It times nothing.
+        ..Stage::new("benchmark load", Suite::Browser, |setup| {
+            process::run(e2e_script("bench", "a few seconds", setup)?.args(["--", "load"]))
         })
     },
     Stage {
@@ -133,47 +164,52 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("Chromium tests", Suite::Browser, |setup| {
-            test_in_chromium(
-                e2e_script("test", "about 8 minutes", setup)?,
-                setup,
-                "--grep-invert=journeys",
-            )
+            test_in_chromium(&["--grep-invert=journeys"], "about 8 minutes", setup)
         })
     },
     Stage {
         needs: &[&[&tools::BROWSER_TESTS, &tools::FIREFOX]],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
+        sample: Some(|setup| {
+            run_playwright(
+                "firefox",
+                e2e_script("test", "less than a minute", setup)?,
+                FIREFOX_SAMPLE,
+            )
+        }),
         ..Stage::new("Firefox tests", Suite::Browser, |setup| {
             run_playwright("firefox", e2e_script("test", "about 2 minutes", setup)?, &[])
         })
     },
     Stage {
         needs: &[&[&tools::BROWSER_TESTS, &tools::JAVASCRIPT_CHECKS, &tools::PACKAGE_TESTS]],
-        some_tests_need: &[&tools::CHROMIUM, &tools::FIREFOX, &tools::GIT],
+        some_tests_need: &[&tools::CHROMIUM, &tools::GIT],
         after: Some(PAGE_BUILD),
-        ..Stage::new("npm package", Suite::Browser, test_npm_package)
+        ..Stage::new("npm package", Suite::Browser, |setup| {
+            package::make(&setup.page.page_folder(), None)?;
+            process::run(e2e_script("package", "less than a minute", setup)?)
+        })
+    },
+    Stage {
+        needs: &[&[&tools::BROWSER_TESTS]],
+        some_tests_need: &[&tools::CHROMIUM, &tools::FIREFOX],
+        after: Some(PAGE_BUILD),
+        ..Stage::new("site", Suite::Compressed, |setup| {
+            site::make(None)?;
+            process::run(e2e_script("site", "less than a minute", setup)?)
+        })
     },
     // The WebKit driver is only available on Linux.
     #[cfg(target_os = "linux")]
     Stage {
         needs: &[&[&tools::WEBKIT, &tools::SCREEN]],
         after: Some(PAGE_BUILD),
-        ..Stage::new("WebKit test", Suite::Browser, |_| {
-            browser::script("webkit", "about 10 seconds")
+        ..Stage::new("WebKit test", Suite::Browser, |setup| {
+            process::run(e2e_script("webkit", "about 1 minute", setup)?)
         })
     },
 ];
-
-/// Runs every crate's tests with these environment variables.
-///
-/// `web` is built only for WebAssembly. Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
-fn test_crates(variables: &[(&str, &str)]) -> TaskResult {
-    say::step("running every crate's native tests: about 9 minutes from a cold build");
-    let mut tests = native::cargo_test("-- --format=terse");
-    tests.envs(variables.iter().copied());
-    native::run(tests)
-}
 
 fn build_without_std() -> TaskResult {
     say::step("building raft-core without the standard library: about 10 seconds");
@@ -197,17 +233,12 @@ fn test_packaged_core() -> TaskResult {
     process::run(&mut test)
 }
 
-fn test_journeys(setup: &Setup) -> TaskResult {
-    let mut script = e2e_script("test", "about 3 minutes", setup)?;
-    script.env("PLAYGROUND_DIST", Profile::Quick.page_folder());
-    test_in_chromium(script, setup, "journeys/")
-}
-
-/// Runs the tests that `filter`, an argument of Playwright, selects.
-fn test_in_chromium(mut script: Command, setup: &Setup, filter: &str) -> TaskResult {
+/// Runs the tests that `filters`, which are arguments of Playwright, select.
+fn test_in_chromium(filters: &[&str], duration: &str, setup: &Setup) -> TaskResult {
+    let mut script = e2e_script("test", duration, setup)?;
     script.env("PLAYGROUND_THROTTLE", setup.throttle.to_string());
     let repeat = format!("--repeat-each={}", setup.repeat);
-    run_playwright("chromium", script, &[&repeat, filter])
+    run_playwright("chromium", script, &[&[repeat.as_str()], filters].concat())
 }
 
 /// Runs the Playwright tests in one browser. The error lists the failed tests, so that they appear in the summary.
@@ -227,13 +258,6 @@ fn run_playwright(browser: &str, mut script: Command, arguments: &[&str]) -> Tas
     Err(reason)
 }
 
-/// Builds and tests what gets published: the npm package and the site.
-fn test_npm_package(setup: &Setup) -> TaskResult {
-    package::make(None)?;
-    site::make(None)?;
-    process::run(e2e_script("package", "about 1 minute", setup)?)
-}
-
 /// The command for a script of `e2e/package.json`. `duration` tells the user how long it will take.
 ///
 /// `PLAYGROUND_MISSING` makes the script skip the tests whose tools are missing; see `e2e/machine.mjs`.
@@ -247,6 +271,7 @@ fn e2e_script(name: &str, duration: &str, setup: &Setup) -> Result<Command, Stri
     let lacking = names.iter().filter(|(tool, _)| tool.find_in(setup.missing).is_some());
     let lacking: Vec<&str> = lacking.map(|&(_, name)| name).collect();
     let mut script = browser::command(name, duration)?;
+    script.env("PLAYGROUND_DIST", setup.page.page_folder());
     script.env("PLAYGROUND_MISSING", lacking.join(","));
     Ok(script)
 }
