@@ -31,8 +31,11 @@ jobs:
         with:
           path: ~/.cache/raft-playground
           key: tools-${{ hashFiles('crates/xtask/src/tools.rs') }}
-      # It also checks the size budgets, and builds and tests the package and the site.
-      - run: .ci/run
+      - if: github.ref != 'refs/heads/main'
+        run: .ci/run
+      # This also checks the size budgets, and builds and tests the optimized page, the package and the site.
+      - if: github.ref == 'refs/heads/main'
+        run: .ci/run --all
       - if: github.ref == 'refs/heads/main'
         name: Give the tested site and package the public address
         run: |

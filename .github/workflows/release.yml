@@ -41,7 +41,7 @@ jobs:
           path: ~/.cache/raft-playground
           key: tools-${{ hashFiles('crates/xtask/src/tools.rs') }}
       # `publish` does not run for tags. The tests also build the site.
-      - run: .ci/run
+      - run: .ci/run --all
       - uses: actions/upload-artifact@v7
         with:
           name: page
