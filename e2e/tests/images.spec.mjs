@@ -345,7 +345,11 @@ for (const { address, reopenedStep } of [
     await expect(playground.host.getByRole("alert")).toContainText(t("loading.image_without_script"));
     await playground.hurry();
     await dropImage(page, svg);
-    await expect(playground.host.locator(".editor .cm-content")).toContainText(`image: step ${step}`);
     await expect.poll(async () => (await playground.snapshot()).example?.step).toBe(reopenedStep);
+
+    // The editor has scrolled to the played line, and only the lines near the view are in the document.
+    const text = playground.host.locator(".editor .cm-content");
+    await text.press("ControlOrMeta+Home");
+    await expect(text).toContainText(`image: step ${step}`);
   });
 }
