@@ -190,7 +190,7 @@ async function openPage(address) {
   );
 }
 
-test("in WebKit the page starts, plays, writes, and a click crashes the leader", async () => {
+test("in WebKit the page starts, plays, writes, and a click crashes the leader @sample", async () => {
   await openPage("index.html?seed=7");
   await runInPage((playground) => playground.setAttribute("speed", "1"));
   const leader = await waitInPage((playground) => playground.snapshot().leader);

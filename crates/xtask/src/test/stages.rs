@@ -205,6 +205,7 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         needs: &[&[&tools::WEBKIT, &tools::SCREEN]],
         after: Some(PAGE_BUILD),
+        sample: Some(|setup| process::run(e2e_script("webkit:sample", "about 10 seconds", setup)?)),
         ..Stage::new("WebKit test", Suite::Browser, |setup| {
             process::run(e2e_script("webkit", "about 1 minute", setup)?)
         })
