@@ -29,6 +29,8 @@ impl Plan {
     }
 }
 
+const QUICK: &[Suite] = &[Suite::PageCrates, Suite::PageBuild, Suite::Journeys];
+
 /// The suites that the flags select.
 ///
 /// `--native` and `--browser` together mean the same as neither.
@@ -36,7 +38,7 @@ fn chosen_suites(flags: &Flags) -> &'static [Suite] {
     use Suite::{Browser, Compressed, Journeys, Native, OtherScreens, PageBuild, PageCrates};
 
     if flags.get_flag("quick") {
-        return &[PageCrates, PageBuild, Journeys];
+        return QUICK;
     }
     if flags.get_flag("journeys") {
         return &[PageBuild, Journeys, OtherScreens];
@@ -66,7 +68,8 @@ fn chosen_suites(flags: &Flags) -> &'static [Suite] {
 pub(super) fn omissions(flags: &Flags) -> Option<String> {
     let command = ["quick", "ci"].into_iter().find(|&flag| flags.get_flag(flag))?;
     let suites = chosen_suites(flags);
-    let left_out = stage_names(|stage| !suites.contains(&stage.suite));
+    // `--ci` follows `--quick`, so those stages have run in both cases.
+    let left_out = stage_names(|stage| !suites.contains(&stage.suite) && !QUICK.contains(&stage.suite));
     let mut note = format!("--{command} used fewer seeds, and left out: {left_out}.\n");
     let sampled = stage_names(|stage| suites.contains(&stage.suite) && stage.sample.is_some());
     if !sampled.is_empty() {
@@ -144,7 +147,7 @@ mod tests {
             ci.contains("size budgets") && ci.contains("sample of: Python tests"),
             "{ci}"
         );
-        assert!(!ci.contains("Chromium tests"), "{ci}");
+        assert!(!ci.contains("Chromium tests") && !ci.contains("journeys"), "{ci}");
         assert_eq!(note("test"), "");
     }
 }

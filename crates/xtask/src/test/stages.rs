@@ -81,6 +81,7 @@ const PYTHON_SAMPLE: &[&str] = &[
     "helpers::helper_in_python",
     "run::programs::correct_server_in_python",
     "run::programs::a_finding_has_its_seed_its_trace_and_a_link_in_python",
+    #[cfg(unix)]
     "run::programs::maelstrom::maelstrom_node_in_python",
 ];
 const GO_SAMPLE: &[&str] = &["helpers::helpers_in_go", "run::programs::correct_server_in_go"];
