@@ -55,7 +55,7 @@ jobs:
         run: sudo apt-get update && sudo apt-get install --yes fonts-noto-cjk fonts-liberation
       - run: cargo xtask test --quick --no-skip
       - run: cargo xtask test --native --no-skip
-      # `publish` builds the optimized page on Linux.
+      # On Linux, `publish` builds the optimized page for `main`.
       - if: runner.os != 'Linux'
         run: cargo xtask site
       # The helpers and the example server work with an older Go than `raft-trace lab` does.
@@ -65,4 +65,4 @@ jobs:
           go-version: "1.19"
           cache: false
       - if: runner.os == 'Linux'
-        run: cargo test --locked --profile suite --test integration -- --ignored _in_go
+        run: cargo test --locked --profile suite -p raft-trace --test integration -- --ignored _in_go
