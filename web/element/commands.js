@@ -85,7 +85,11 @@ export async function runCommands(instance, commandLine) {
     let result;
     try {
       const { name, value } = parseCommand(command);
-      if (name in CONTROL_COMMANDS) {
+      if (!isHidden && opensStory(commands.slice(nth))) {
+        // Nothing is awaited, so the program gets the goal before it has drawn the instructions' result.
+        ask(instance, "do-and-play", value);
+        instance.element.play();
+      } else if (name in CONTROL_COMMANDS) {
         result = CONTROL_COMMANDS[name](instance, value);
         if (!isHidden) {
           result = await result;
@@ -105,6 +109,15 @@ export async function runCommands(instance, commandLine) {
     }
     if (result === false) throw new Error(`"${command}" failed.`);
   }
+}
+
+/**
+ * Whether commands begin with instructions that lead straight to an `--until`, which then shows them one by one.
+ * @param {string[]} commands
+ */
+function opensStory(commands) {
+  const afterInstructions = commands.findIndex((command) => !command.startsWith("--do="));
+  return afterInstructions > 0 && commands[afterInstructions].startsWith("--until=");
 }
 
 /**

@@ -171,7 +171,7 @@ export interface Attributes {
 }
 
 /** A request in the scenario language. `until` pauses playback when a goal is met, and `forget` cancels that. */
-export type PhraseKind = "do" | "holds" | "until" | "skip-to" | "forget";
+export type PhraseKind = "do" | "do-and-play" | "holds" | "until" | "skip-to" | "forget";
 
 /** A trace file. The program never overlaps calls to its methods. */
 export interface TraceSource {

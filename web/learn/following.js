@@ -1,5 +1,6 @@
 // Keeps the tutorial's text in sync with its live figures. A "scene" is one figure with its text. The figure's caption
-// shows the first sentence whose condition holds. If the text lists numbered "stages", those reached are highlighted.
+// shows the playground's subtitle, or else the first sentence whose condition holds. If the text lists numbered
+// "stages", those reached are highlighted.
 //
 // Sentences and stages have their condition in `data-if`, in the scenario language. A figure's own sentences come
 // first, followed by the page's general ones in `#usual`.
@@ -7,6 +8,15 @@
 import { evaluateConditions, fillPlaceholders, joinNames, queryAll, sceneOf, sentencesOf } from "./parts.js";
 
 /** @typedef {import("./parts.js").Playground} Playground */
+
+// A subtitle stays in gray for this long, so that no sentence flashes up between two parts of one film.
+const LINGER_MS = { playing: 2500, paused: 150 };
+
+/**
+ * Per figure: when its last subtitle ended, and the timer that replaces it.
+ * @type {WeakMap<Playground, { endedMs?: number, timer?: number }>}
+ */
+const subtitles = new WeakMap();
 
 export function followFigures() {
   // Listen on the document: a listener on the element would load it before the reader scrolls near.
@@ -34,14 +44,35 @@ async function updateScene(playground) {
 
   const [output] = queryAll(scene, "figcaption output");
   const firstTrueSentence = sentences[sentencesTrue.indexOf(true)];
-  const text = fillPlaceholders(firstTrueSentence, placeholderValues(playground.snapshot()));
-  if (output.textContent !== text) output.textContent = text;
+  const snapshot = playground.snapshot();
+  const isLingering = lingers(playground, snapshot);
+  output.classList.toggle("past-line", snapshot.subtitle?.past ?? isLingering);
+  const text = snapshot.subtitle?.text ?? fillPlaceholders(firstTrueSentence, placeholderValues(snapshot));
+  if (!isLingering && output.textContent !== text) output.textContent = text;
 
   const currentStage = stagesReached.lastIndexOf(true);
   for (const [index, stage] of stages.entries()) {
     stage.classList.toggle("passed", Boolean(stagesReached[index]));
     stage.ariaCurrent = index === currentStage ? "step" : null;
   }
+}
+
+/**
+ * Whether a figure's subtitle has ended too recently to be replaced. If so, schedules another update.
+ * @param {Playground} playground
+ * @param {import("../npm/index.js").Snapshot} snapshot
+ */
+function lingers(playground, { subtitle, playing }) {
+  const last = subtitles.get(playground);
+  clearTimeout(last?.timer);
+  if (subtitle) subtitles.set(playground, {});
+  if (subtitle || !last) return false;
+
+  last.endedMs ??= performance.now();
+  const leftMs = last.endedMs + (playing ? LINGER_MS.playing : LINGER_MS.paused) - performance.now();
+  if (leftMs > 0) last.timer = window.setTimeout(() => updateScene(playground), leftMs);
+  else subtitles.delete(playground);
+  return leftMs > 0;
 }
 
 /**

@@ -300,6 +300,8 @@ export interface Snapshot {
   properties: { name: string; holds: boolean }[];
   /** Descriptions of the most recent events, newest first. */
   story: string[];
+  /** The line that says what playback is showing. `past` is true once the cluster has moved on from it. */
+  subtitle: { text: string; past: boolean } | null;
 }
 
 export interface Server {

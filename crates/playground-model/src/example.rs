@@ -62,7 +62,8 @@ pub struct Example {
     pub text: Rc<str>,
     /// The recording's code, positioned at the first stop.
     pub code: Rc<str>,
-    /// Playback never begins before this time. If the scenario names an initial leader, this skips its election.
+    /// Where the story begins, as a step count and a time. This skips an election that only sets the stage.
+    pub start_step: u64,
     pub start_us: u64,
     pub stops: Vec<Stop>,
     /// The questions that the example answers, each with its answer.
@@ -80,6 +81,13 @@ pub struct Example {
 }
 
 impl Example {
+    pub fn start(&self) -> Moment {
+        Moment {
+            step: self.start_step,
+            at: Instant(self.start_us),
+        }
+    }
+
     /// The outline of the example's sequence diagram: where it begins, where it restarts, and which moments have text.
     pub fn plot(&self) -> Plot {
         let captions = self
@@ -164,6 +172,26 @@ pub struct Stop {
     pub notes: Vec<(u64, Rc<str>)>,
     pub steps_back: Vec<StepBack>,
     pub exercise: Option<Exercise>,
+    pub outline: Outline,
+}
+
+/// What the script says about the way to a stop.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outline {
+    /// The author's lines. If there are any, no lines are generated.
+    pub narration: Vec<Narration>,
+    /// The simulation steps that a `when` has waited for, which the author must consider important.
+    pub awaited_steps: Vec<u64>,
+}
+
+/// An author's line about the steps after `from_step`, up to and including `step`. All of them are at the time `us`.
+/// If there are none, the line is about what has led to `step`, or about what follows.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Narration {
+    pub from_step: u64,
+    pub step: u64,
+    pub us: u64,
+    pub text: Rc<str>,
 }
 
 impl Stop {
@@ -275,11 +303,19 @@ impl OpenExample {
         self.example.sequence.looks.get(nth)
     }
 
-    /// Whether any time passes on the way to the current stop.
+    /// Whether anything happens on the way to the current stop.
     pub fn can_replay(&self) -> bool {
         let previous = self.reached.checked_sub(2).and_then(|nth| self.example.stops.get(nth));
-        let from_us = previous.map_or(self.example.start_us, |stop| stop.us);
-        !self.is_tour() && self.stop().is_some_and(|stop| stop.us > from_us)
+        let from = previous.map_or(self.example.start(), Stop::moment);
+        !self.is_tour() && self.stop().is_some_and(|stop| stop.moment() > from)
+    }
+
+    /// The number of the step on screen, counted from 1. The way to a stop belongs to that stop.
+    pub fn shown_number(&self) -> usize {
+        let is_on_the_way = self.is_running || (self.is_followed() && !self.is_at_stop);
+        (self.reached + usize::from(is_on_the_way))
+            .min(self.stop_count())
+            .max(1)
     }
 
     /// The stop whose caption is shown.

@@ -50,6 +50,7 @@ mod snapshot;
 pub mod source;
 pub mod states;
 mod story;
+mod subtitle;
 pub mod table;
 mod tally;
 pub mod trace;
@@ -79,4 +80,5 @@ pub use server::{DiskState, LogAfterCrash, Membership, Role, ServerView, Timer, 
 pub use signs::Sign;
 pub use snapshot::SnapshotView;
 pub use story::{Actor, Section, Story, StoryKind};
+pub use subtitle::{Focus, Subtitle};
 pub use tally::{Electorate, Tally, TallyGroup, VoteMark, VoteState};

@@ -42,6 +42,8 @@ pub enum Cargo {
     NoNews,
     /// An empty snapshot that only tells a server that it has been removed.
     Removal,
+    /// Why the sender refuses, in two or three words.
+    Refusal(Text),
     /// A client's write, as in `x=3`.
     Write(Rc<str>),
     /// The key that a client reads.

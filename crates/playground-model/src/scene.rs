@@ -24,8 +24,8 @@ use super::table::StepBack;
 use super::trace::TraceHandle;
 use super::zones::ZoneView;
 use super::{
-    Activity, Cast, ClientView, Lane, Layers, LinkView, LogRow, Mark, MessageView, Presentation, Property, Selection,
-    ServerView, SometimesProperty, Story, Symbol, Target,
+    Activity, Cast, ClientView, Focus, Lane, Layers, LinkView, LogRow, Mark, MessageView, Presentation, Property,
+    Selection, ServerView, SometimesProperty, Story, Subtitle, Symbol, Target,
 };
 
 pub use equality::are_equal;
@@ -90,8 +90,8 @@ pub struct Scene {
     /// The open trace. If there is one, the rest of the scene comes from it and nothing can be changed.
     pub trace: Option<TraceHandle>,
     pub playing: bool,
-    /// The event that playback is showing, in one line.
-    pub subtitle: Option<Text>,
+    /// What playback is showing, in one line.
+    pub subtitle: Option<Subtitle>,
     /// Real time per cluster time, in thousandths. If playback is paced, this scales the whole film.
     pub slowdown_milli: u64,
     /// Whether the speed depends on what there is to see, rather than being constant.
@@ -217,8 +217,20 @@ impl Scene {
         self.example.as_ref().map(|open| &open.example.cast)
     }
 
-    /// What the current caption points at. In the tour, the servers depend on what the user has done.
+    pub fn has_past_subtitle(&self) -> bool {
+        self.subtitle.as_ref().is_some_and(|subtitle| subtitle.is_past)
+    }
+
+    /// What the subtitle is about, while the reader should look at nothing else.
+    pub fn focus(&self) -> Option<&Focus> {
+        self.subtitle.as_ref()?.focus.as_ref()
+    }
+
+    /// What the subtitle or the current caption points at. In the tour, the servers depend on what the user has done.
     pub fn pointed_at(&self) -> Vec<Target> {
+        if let Some(focus) = self.focus() {
+            return focus.targets.targets().collect();
+        }
         let Some((open, stop)) = self.example.as_ref().zip(self.current_stop()) else {
             return Vec::new();
         };

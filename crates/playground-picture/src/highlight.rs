@@ -11,6 +11,8 @@ use crate::palette::{SPOT, SPOT_EDGE};
 const EDGE: Pen = Pen::new(SPOT_EDGE, 1.6);
 /// How far a highlight extends beyond an entry or a client.
 const MARGIN: f64 = 2.6;
+/// How far it extends beyond a server's timer.
+const SERVER_MARGIN: f64 = 4.0;
 
 impl Picture {
     /// Everything that the author and the current caption point at.
@@ -24,6 +26,9 @@ impl Picture {
         {
             by_caption.retain(|&target| target != Target::Server(server.id));
         }
+        // A line about a client's first request appears before the client does.
+        let is_present = |id| scene.activity.clients.iter().any(|client| client.id == id);
+        by_caption.retain(|&target| !matches!(target, Target::Client(id) if !is_present(id)));
         self.highlight.targets().chain(by_caption).collect()
     }
 
@@ -32,7 +37,7 @@ impl Picture {
         let outline = |target| match target {
             Target::Server(server) => {
                 let seat = self.ring.seats.get(usize::try_from(server).ok()?.checked_sub(1)?)?;
-                Some(shape::circle(seat.center, self.ring.reach + 1.0))
+                Some(shape::circle(seat.center, self.ring.reach + SERVER_MARGIN))
             }
             Target::Client(client) => Some(shape::rounded(self.ring.client(client)?.grown(MARGIN), 10.0)),
             Target::Index(_) | Target::Entry { .. } => None,

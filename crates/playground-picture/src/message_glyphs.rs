@@ -49,6 +49,7 @@ impl Picture {
         let text = match cargo {
             Cargo::Nothing | Cargo::NoNews | Cargo::Entry(..) => return None,
             Cargo::Removal => self.localize(&words::removed()),
+            Cargo::Refusal(reason) => self.localize(reason),
             Cargo::Confirms(index, entry) => {
                 let name = self.entry_name(Some(entry), *index);
                 if is_roomy {

@@ -22,6 +22,8 @@ use crate::palette::STAGE;
 
 /// With more than this many messages in flight, trails would only make a tangle.
 const TRAILS_MAX: usize = 24;
+/// The opacity of the messages that have nothing to do with the subtitle.
+const RECEDED_OPACITY: f64 = 0.22;
 /// The size of an opening in a wall, as a multiple of a server's radius.
 const OPENING_DIAMETER: f64 = 0.8;
 
@@ -40,7 +42,7 @@ impl Picture {
     pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Flight<'a> {
         self.build_flight(
             message,
-            self.is_sign(scene, message.kind),
+            self.is_sign(scene, message),
             &Barriers::new(&self.ring, &scene.links),
         )
     }
@@ -74,7 +76,7 @@ impl Picture {
         barriers: &Barriers,
     ) -> Vec<Flight<'a>> {
         let build = |message: &'a MessageView| {
-            let is_sign = self.is_sign(scene, message.kind) || sign_kinds.contains(&discriminant(&message.kind));
+            let is_sign = self.is_sign(scene, message) || sign_kinds.contains(&discriminant(&message.kind));
             self.build_flight(message, is_sign, barriers)
         };
         scene.in_flight().map(build).collect()
@@ -99,16 +101,18 @@ impl Picture {
         boxes
     }
 
-    /// Whether the picture is too small or too busy to show words on this kind of message. Log entries and clients'
-    /// requests are the last to lose their words.
-    fn is_sign(&self, scene: &Scene, kind: MessageKind) -> bool {
+    /// Whether the picture is too small or too busy to show words on a message. Log entries and clients' requests
+    /// are the last to lose their words, and so are the answers and refusals that the subtitle is about.
+    fn is_sign(&self, scene: &Scene, message: &MessageView) -> bool {
         use MessageKind as M;
         let is_small = self.ring.detail < Detail::Compact;
         if has_heavy_workload(scene) || (is_small && is_dense(self.ring.seats.len())) {
             return true;
         }
-        match kind {
+        let is_in_focus = || scene.focus().is_some_and(|focus| focus.includes(message));
+        match message.kind {
             M::Entries(_) | M::Request => false,
+            kind if (kind == M::Answer || kind.is_refusal()) && is_in_focus() => false,
             // These words can be spared, because the client displays the answer once it arrives.
             M::Answer | M::RequestRejected => is_small,
             _ => !self.ring.has_words(),
@@ -148,10 +152,16 @@ impl Picture {
     }
 
     /// Draws the messages and their trails. Routine messages, such as heartbeats, have no trail and are drawn behind
-    /// the others.
+    /// the others. So are the messages that the subtitle is not about, which also fade.
     pub(super) fn draw_flights(&self, scene: &Scene, flights: &[Flight], clock: Clock, marks: &mut Vec<Mark>) {
+        let (shown, receded): (Vec<&Flight>, Vec<&Flight>) = flights
+            .iter()
+            .partition(|flight| scene.focus().is_none_or(|focus| focus.includes(flight.message)));
+        let receded_marks = receded.iter().flat_map(|flight| flight.marks(clock.now_us));
+        marks.extend(receded_marks.map(|mark| mark.faded(RECEDED_OPACITY)));
+
         let (routine, others): (Vec<&Flight>, Vec<&Flight>) =
-            flights.iter().partition(|flight| flight.message.is_routine());
+            shown.into_iter().partition(|flight| flight.message.is_routine());
         if others.len() <= TRAILS_MAX && !has_heavy_workload(scene) {
             marks.extend(self.wall_openings(scene, &others));
             marks.extend(others.iter().flat_map(|flight| flight.trail(clock.now_us)));

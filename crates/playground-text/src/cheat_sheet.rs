@@ -37,6 +37,8 @@ crate::texts! {
     captions = "Captions and checks", "解说与检查";
     say_line = "say: S1 is the leader.", "说: S1 是 Leader。";
     say = "Pauses and shows this text", "暂停，并显示这段解说";
+    narrate_line = "narrate: S1 crashes.", "旁白: S1 宕机了。";
+    narrate = "Shows this line without pausing", "边播放边显示这一句，不暂停";
     ask_line = "ask: Who wins?", "问: 谁会当选？";
     ask = "A question that the next caption answers", "提问，由下一段解说回答";
     choice_line = "choice: S2 leads | S2 wins", "choice: S2 leads | S2 当选";

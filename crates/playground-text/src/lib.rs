@@ -46,6 +46,7 @@ crate::topics! {
     controls,
     first_steps,
     headline,
+    beats,
     examples,
     practice,
     lesson,

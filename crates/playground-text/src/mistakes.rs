@@ -75,6 +75,8 @@ crate::texts! {
         "“{label}”会被当成前一个标签的一部分；标签之间请用逗号隔开，括号和引号要成对";
     note_needs_sequence = "only a sequence diagram can have this note; add \"show: sequence\", or write \"say: …\"",
         "只有时序图才能加这条注释；请加上“show: sequence”，或改用“say: …”";
+    narration_after_last_caption = "this line is never shown, because the example ends at its last caption; add \"say: …\" below it",
+        "示例在最后一段解说处结束，这句旁白不会显示；请在它后面加上“说: …”";
     unknown_zone(name: &str) = "there is no zone \"{name}\"; declare it, as in \"zones: east: 2 + west: 1\"",
         "没有“{name}”这个机房；请先声明，如“zones: east: 2 + west: 1”";
     two_zones(server) = "{server:name} already has another zone, and a server cannot move",

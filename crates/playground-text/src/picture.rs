@@ -64,8 +64,8 @@ crate::texts! {
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";
     committed(entry: &str) = "{entry} is committed", "{entry}已提交";
     committed_with(entry: &str, copies) = "{entry} committed: {copies} {copies|copy|copies}", "{entry}已提交，{copies} 个副本";
-    old_term(entry: &str) = "{entry} waits: it is from an old term", "{entry}来自旧任期，暂不提交";
-    old_term_in_short = "old term: must wait", "旧任期，暂不提交";
+    old_term(entry: &str) = "{entry} is on hold: from an old term", "{entry}来自旧任期，暂不提交";
+    old_term_in_short = "old term: on hold", "旧任期，暂不提交";
     stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";
     stranded_idle = "no majority can reply", "收不到过半响应";
     stranded_in_short = "no majority", "凑不齐多数派";
@@ -98,6 +98,17 @@ crate::texts! {
     ack = "ack", "确认";
     has(entry: &str) = "has {entry}", "已存{entry}";
     rejected = "rejected", "拒绝";
+    /// The reasons on a refusal.
+    refusal_term(term) = "term {term}", "任期 {term}";
+    refusal_voted = "already voted", "已投过票";
+    refusal_log_behind = "log behind", "日志落后";
+    refusal_logs_equal = "log not ahead", "日志不更新";
+    refusal_has_leader = "has a leader", "已有 Leader";
+    refusal_lacks(index) = "no entry {index}", "缺条目 {index}";
+    refusal_differs(index) = "entry {index} differs", "条目 {index} 不符";
+    refusal_ask(leader) = "ask {leader:name}", "请找 {leader:name}";
+    refusal_not_leader = "not leader", "不是 Leader";
+    refusal_unknown = "outcome unknown", "结果未知";
     entries(count) = "{count} {count|entry|entries}", "{count} 个条目";
     /// The entries that follow the first in a message.
     more(count) = "+{count} more", "另 {count} 条";

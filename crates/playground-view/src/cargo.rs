@@ -1,17 +1,22 @@
-//! A message's cargo: the entry, request or answer that the picture shows it carrying.
+//! A message's cargo: the entry, request, answer or reason that the picture shows it carrying.
 
 use playground_model::{Cargo, EntryState, label};
-use raft_core::{Body, Index, Message, Node, Payload};
-use raft_sim::{InFlight, Operation, Packet, Timeline, World, kv};
+use playground_text::{Text, picture as words};
+use raft_core::{Body, EntriesRejection, Index, Message, Node, Payload, Reason, Refusal, VoteDenial};
+use raft_sim::{Event, EventKind, InFlight, Operation, Packet, RetryReason, Timeline, World, kv};
 
 use super::clients::answer_to;
 use super::tails::entry_view;
+use crate::explain::flight;
 
 /// A message is drawn with a single entry, which is chosen from this many of its first entries.
 const ENTRIES_CONSIDERED: usize = 3;
 
 pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
     match &in_flight.packet {
+        Packet::Raft(message) if flight::kind(message).is_refusal() => {
+            refusal_reason(timeline, in_flight).map_or(Cargo::Nothing, Cargo::Refusal)
+        }
         Packet::Raft(message) => raft_cargo(timeline.world(), message).unwrap_or_default(),
         Packet::Request(request) => match &request.operation {
             Operation::Write(write) => Cargo::Write(label::write(write)),
@@ -19,9 +24,39 @@ pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
         },
         Packet::Reply(reply) => match &reply.result {
             Ok(answer) => Cargo::Answer(answer_to(timeline, reply.client, reply.serial, answer)),
-            Err(_) => Cargo::Nothing,
+            Err(RetryReason::OutcomeUnknown { .. }) => Cargo::Refusal(words::refusal_unknown()),
+            Err(RetryReason::Refused(Refusal::NotLeader { leader })) => {
+                Cargo::Refusal(leader.map_or_else(words::refusal_not_leader, |leader| words::refusal_ask(leader.0)))
+            }
+            Err(RetryReason::Refused(_)) => Cargo::Nothing,
         },
     }
+}
+
+/// Why a server has sent a refusal. The message itself does not say, so this takes the decision from the events.
+fn refusal_reason(timeline: &Timeline, in_flight: &InFlight) -> Option<Text> {
+    let events = timeline.events();
+    let since_sent = &events[events.partition_point(|event| event.at < in_flight.sent_at)..];
+    let is_sending = |event: &&Event| matches!(event.kind, EventKind::Sent { message, .. } if message == in_flight.id);
+    let decision = since_sent.iter().find(is_sending)?.reason?;
+    let EventKind::Because(reason) = events[events.binary_search_by_key(&decision, |event| event.id).ok()?].kind else {
+        return None;
+    };
+    Some(match reason {
+        Reason::VoteDenied { by, .. } | Reason::PreVoteDenied { by, .. } => match by {
+            VoteDenial::LowerTerm { mine, .. } => words::refusal_term(mine.0),
+            VoteDenial::AlreadyVoted { .. } => words::refusal_voted(),
+            VoteDenial::LogBehind { mine, theirs } if mine == theirs => words::refusal_logs_equal(),
+            VoteDenial::LogBehind { .. } => words::refusal_log_behind(),
+            VoteDenial::LeaderAlive { .. } => words::refusal_has_leader(),
+        },
+        Reason::EntriesRejected { by, .. } => match by {
+            EntriesRejection::LowerTerm { mine, .. } => words::refusal_term(mine.0),
+            EntriesRejection::PreviousMissing { previous, .. } => words::refusal_lacks(previous.index.0),
+            EntriesRejection::PreviousDiffers { previous, .. } => words::refusal_differs(previous.index.0),
+        },
+        _ => return None,
+    })
 }
 
 fn raft_cargo(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {

@@ -98,6 +98,7 @@ fn reported_state_differs(before: &Scene, after: &Scene) -> bool {
     let mut servers = before.servers.iter().zip(after.servers.iter());
     before.servers.len() != after.servers.len()
         || servers.any(|(before, after)| !before.differs_in_motion_only(after))
+        || before.subtitle != after.subtitle
         || before.cluster.off != after.cluster.off
         || !are_equal(&before.logs, &after.logs)
         || !are_equal(&before.clients, &after.clients)

@@ -127,7 +127,7 @@ fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<Ef
 }
 
 /// A server's log just before `event`, found by replaying the history.
-fn log_before(timeline: &Timeline, event: &Event, server: NodeId) -> Option<Log<kv::Command>> {
+pub(crate) fn log_before(timeline: &Timeline, event: &Event, server: NodeId) -> Option<Log<kv::Command>> {
     let mut cursor = timeline.cursor_before(event.at);
     let mut before: Log<kv::Command> = cursor.world().server(server)?.log().clone();
     timeline.advance_cursor(&mut cursor, event.at, |world, passed| {

@@ -4,16 +4,17 @@
 //! of each caption. An `Example` combines the two in one language, as plain data that the page can open without playing
 //! the script. A built-in example with a rule off, unless it is a puzzle, also carries a twin with all rules on.
 
+use std::collections::HashSet;
 use std::rc::Rc;
 
-use playground_model::example::{Example, Stop};
+use playground_model::example::{Example, Narration, Stop};
 use playground_model::exercise::{Exercise, Puzzle};
 use playground_model::sequence_options::{Note, SequenceOptions};
 use playground_model::{Actor, label};
 use playground_text::{Lang, examples as words};
 use raft_core::Payload;
-use raft_scenario::{Lifeline, LocalizedText, Play, Scenario, ScriptAction};
-use raft_sim::{Command, Moment};
+use raft_scenario::{Lifeline, LocalizedText, Play, Scenario, ScriptAction, When};
+use raft_sim::{Command, Instant, Moment, Timeline};
 
 use super::cast::cast;
 use super::looks::{presentation, sequence_options};
@@ -35,6 +36,8 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     let search_terms = search_terms(scenario, lang);
 
     let sequence = to_sequence_options(scenario, play, stops[0].moment(), lang);
+    let start = story_start(play, &sequence).min(stops[0].moment());
+    add_outlines(scenario, play, &mut stops, lang);
     // Record at each stop how far the leader has lowered its followers' nextIndex since the previous one.
     add_steps_back(&play.recording, &mut stops);
 
@@ -47,7 +50,8 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         title: localized(&scenario.title),
         text: localized(&scenario.text),
         code,
-        start_us: play.story_start.unwrap_or_default().0,
+        start_step: start.step,
+        start_us: start.at.0,
         questions: scenario
             .questions
             .iter()
@@ -60,6 +64,50 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         presentation: presentation(scenario).expect("it was checked when the scenario was parsed"),
         sequence,
         stops,
+    }
+}
+
+/// Where the film begins: with the sequence diagram, and before any command at that time. If the author has something
+/// to say before then, the opening is part of the story.
+fn story_start(play: &Play, sequence: &SequenceOptions) -> Moment {
+    let at = match play.narration.first() {
+        Some(line) if line.moment.at.0 < sequence.from_us => play.story_start.unwrap_or_default(),
+        _ => Instant(sequence.from_us),
+    };
+    let mut commands = play.recording.commands.iter().map(|&(moment, _)| moment);
+    let first_command = commands.find(|moment| moment.at == at && moment.step >= sequence.from_step.unwrap_or(0));
+    first_command.unwrap_or_else(|| {
+        let mut timeline = Timeline::replay(play.recording.clone());
+        timeline.seek_to(at);
+        timeline.moment()
+    })
+}
+
+/// Gives each stop the author's lines on the way there, and the steps that the script has waited for.
+fn add_outlines(scenario: &Scenario, play: &Play, stops: &mut [Stop], lang: Lang) {
+    let last = stops.len() - 1;
+    for narration in &play.narration {
+        // Without captions, all lines lead to the stop at the end.
+        let index = if play.stops.is_empty() { last } else { narration.stop };
+        let Some(stop) = stops.get_mut(index) else { break };
+        stop.outline.narration.push(Narration {
+            from_step: narration.from.step,
+            step: narration.moment.step,
+            us: narration.moment.at.0,
+            text: in_lang(&narration.text, lang),
+        });
+    }
+
+    let waiting = scenario
+        .script
+        .iter()
+        .filter(|block| matches!(block.when, When::Until(_)));
+    let mut unmatched_lines: HashSet<usize> = waiting.map(|block| block.line).collect();
+    // A line's first entry is the moment at which its block was triggered.
+    for (_, moment) in play.lines.iter().filter(|(line, _)| unmatched_lines.remove(line)) {
+        if let Some(stop) = stops.iter_mut().find(|stop| stop.step >= moment.step) {
+            stop.outline.awaited_steps.push(moment.step);
+        }
     }
 }
 

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use playground_model::Selection;
 use playground_model::branches::Branches;
 use playground_model::example::OpenExample;
 use playground_model::first_steps::FirstStep;
 use playground_model::practice::Practice;
 use playground_model::sequence::Sequence;
 use playground_model::situation::Situation;
+use playground_model::{Selection, Subtitle};
 use playground_text::Text;
 
 /// The user's selection, playback settings and progress, none of which the simulated history records.
@@ -42,7 +42,7 @@ pub struct SessionView {
     pub slowdown_milli: u64,
     /// Whether playback slows down automatically for elections and writes.
     pub is_paced: bool,
-    pub subtitle: Option<Text>,
+    pub subtitle: Option<Subtitle>,
     /// Whether closing the example returns to the user's own cluster.
     pub is_away: bool,
     /// The time at the right end of the time slider.

@@ -41,6 +41,18 @@ pub struct Caption {
     pub task: Task,
 }
 
+/// A `narrate` line, placed in the history.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Narration {
+    pub line: usize,
+    /// The moment before the instructions that the line is about. It equals `moment` if there are none.
+    pub from: Moment,
+    pub moment: Moment,
+    /// The index of the stop to which playback is on its way.
+    pub stop: usize,
+    pub text: LocalizedText,
+}
+
 /// What a line below a caption adds to the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Annotation {
@@ -114,14 +126,6 @@ pub struct Stop {
 }
 
 impl Caption {
-    pub(crate) fn words_mut(&mut self, is_chinese: bool) -> &mut String {
-        if is_chinese {
-            &mut self.text.zh
-        } else {
-            &mut self.text.en
-        }
-    }
-
     /// Places the caption at a moment, without its annotations.
     pub(crate) fn at(&self, moment: Moment) -> Stop {
         Stop {

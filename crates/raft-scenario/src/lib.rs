@@ -54,6 +54,8 @@
 //! More deeply indented lines continue their text. Each caption
 //! becomes a stop in the [`Play`], at which the page pauses.
 //!
+//! **Narration** is shown while the picture moves: `narrate: …`, or `旁白: …` in Chinese. It is no stop.
+//!
 //! **Choices** below a question, `choice: nobody leads | Nobody | 谁也没有`, are its possible answers. At the next caption
 //! exactly one of their conditions must be true.
 //!
@@ -139,7 +141,7 @@ use raft_core::{Instant, NodeId, Rules};
 
 pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
 pub use attempts::{Attempts, Judged};
-pub use caption::{Annotation, Caption, Highlight, Lifeline, NoteOwner, Stop};
+pub use caption::{Annotation, Caption, Highlight, Lifeline, Narration, NoteOwner, Stop};
 pub use completion::{Completions, completions};
 pub use condition::{
     Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, ServerEvent, ServerState,
@@ -227,6 +229,10 @@ impl LocalizedText {
             zh: or(zh, en),
         }
     }
+
+    fn words_mut(&mut self, is_chinese: bool) -> &mut String {
+        if is_chinese { &mut self.zh } else { &mut self.en }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -243,6 +249,25 @@ pub struct Block {
 }
 
 impl Block {
+    /// Whether each `narrate` line is about the instructions below it instead of those above it. That is so if the
+    /// block begins with such a line, and the last one is followed by an instruction.
+    fn announces_instructions(&self, position: usize) -> bool {
+        let is_caption = |(.., action): &(usize, String, ScriptAction)| matches!(action, ScriptAction::Say(_));
+        let first = self.actions[..position]
+            .iter()
+            .rposition(is_caption)
+            .map_or(0, |caption| caption + 1);
+        let until_caption = self.actions[first..].iter().take_while(|action| !is_caption(action));
+        let are_lines: Vec<bool> = until_caption
+            .filter_map(|(.., action)| match action {
+                ScriptAction::Narrate(_) => Some(true),
+                ScriptAction::Do(_) => Some(false),
+                _ => None,
+            })
+            .collect();
+        matches!(are_lines[..], [true, .., false])
+    }
+
     /// The block's captions, each with its line number.
     fn captions(&self) -> impl Iterator<Item = (usize, &Caption)> {
         self.actions.iter().filter_map(|(line, _, action)| match action {
@@ -250,6 +275,7 @@ impl Block {
             ScriptAction::Do(_)
             | ScriptAction::Expect(_)
             | ScriptAction::ExpectWithin(..)
+            | ScriptAction::Narrate(_)
             | ScriptAction::Note(..)
             | ScriptAction::BeginDiagram => None,
         })
@@ -276,6 +302,8 @@ pub enum ScriptAction {
     /// Like [`ScriptAction::Expect`], but first waits up to this many microseconds for the conditions to hold.
     ExpectWithin(Vec<Condition>, u64),
     Say(Caption),
+    /// A line that is shown while the picture moves. Playback does not pause for it.
+    Narrate(LocalizedText),
     /// Where the scenario's sequence diagram begins. It does nothing to the cluster.
     BeginDiagram,
     /// A note without a caption. It stays on the lifelines of a sequence diagram.
@@ -296,7 +324,9 @@ impl Scenario {
         let conditions = actions.flat_map(|(_, _, action)| match action {
             ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => conditions.iter().collect(),
             ScriptAction::Say(caption) => caption.task.goals.iter().flat_map(|goal| &goal.conditions).collect(),
-            ScriptAction::Do(_) | ScriptAction::Note(..) | ScriptAction::BeginDiagram => Vec::new(),
+            ScriptAction::Do(_) | ScriptAction::Narrate(_) | ScriptAction::Note(..) | ScriptAction::BeginDiagram => {
+                Vec::new()
+            }
         });
         conditions.flat_map(violated).collect()
     }

@@ -17,10 +17,10 @@ mod waiting;
 
 use std::collections::VecDeque;
 
-use playground_text::Text;
+use playground_text::{Text, mistakes};
 use raft_core::Instant;
 
-use crate::caption::{Lifeline, Stop};
+use crate::caption::{Lifeline, Narration, Stop};
 use crate::failure::{Failure, FailureKind};
 use crate::{Block, LocalizedText, Puzzle, Scenario, ScriptAction, Warning};
 use raft_sim::{Event, Moment, Property, Recording, TraceHash, World};
@@ -44,6 +44,8 @@ pub struct Play {
     pub events: Vec<Event>,
     /// The captions, each with the moment at which playback pauses for it.
     pub stops: Vec<Stop>,
+    /// The lines to show on the way to the stops.
+    pub narration: Vec<Narration>,
     /// The notes that belong to no caption.
     pub notes: Vec<(Moment, Lifeline, LocalizedText)>,
     /// When each line ran, in order: a block at the moment it was triggered, and an action at the moment just after it.
@@ -68,6 +70,9 @@ pub struct Playing {
     begun_at: Moment,
     /// See [`Play::lines`].
     lines: Vec<(usize, Moment)>,
+    narration: Vec<Narration>,
+    /// Where the instructions begin that the current block has carried out since its last caption or narration.
+    untold_from: Moment,
     /// Whether the script exceeded a limit.
     is_aborted: bool,
     /// The properties that the script expects to be violated.
@@ -125,6 +130,8 @@ impl Playing {
         Playing {
             begun_at: Moment::default(),
             lines: Vec::new(),
+            narration: Vec::new(),
+            untold_from: Moment::default(),
             is_aborted: false,
             runner: ScriptRunner::new(scenario, keeps_events),
             script: scenario.script.iter().cloned().collect(),
@@ -225,6 +232,7 @@ impl Playing {
             self.script.push_front(added);
         }
         self.lines.push((block.line, runner.world.moment()));
+        self.untold_from = runner.world.moment();
         self.phase = BlockPhase::Acting { next_action: 0 };
     }
 
@@ -247,7 +255,28 @@ impl Playing {
             next_action: position + 1,
         };
         runner.perform_action(*line, text, action);
-        self.lines.push((*line, runner.world.moment()));
+        let moment = runner.world.moment();
+        self.lines.push((*line, moment));
+
+        let announces = block.announces_instructions(position);
+        if let ScriptAction::Do(_) = action
+            && announces
+            && let Some(announcement) = self.narration.last_mut().filter(|line| line.moment.at == moment.at)
+        {
+            announcement.moment = moment;
+        }
+        if let ScriptAction::Narrate(text) = action {
+            self.narration.push(Narration {
+                line: *line,
+                from: if announces { moment } else { self.untold_from },
+                moment,
+                stop: runner.stops.len(),
+                text: LocalizedText::of(&text.en, &text.zh),
+            });
+        }
+        if matches!(action, ScriptAction::Say(_) | ScriptAction::Narrate(_)) || moment.at > self.untold_from.at {
+            self.untold_from = moment;
+        }
     }
 
     /// How far the script has been played; `None` once it has ended.
@@ -289,6 +318,12 @@ impl Playing {
             }
         }
         runner.check_violations(&self.expected_violations);
+        // A script without captions plays to its end. Any other ends at its last caption.
+        let is_unreached = |narration: &&Narration| narration.stop > 0 && narration.stop == runner.stops.len();
+        if let Some(&Narration { line, .. }) = self.narration.iter().find(is_unreached) {
+            let message = mistakes::narration_after_last_caption();
+            runner.warnings.push(Warning { line, message });
+        }
         Play {
             story_start: runner.story_start,
             end: runner.world.moment(),
@@ -297,6 +332,7 @@ impl Playing {
             recording: runner.recording,
             events: runner.events,
             stops: runner.stops,
+            narration: self.narration,
             notes: runner.notes,
             lines: self.lines,
             failures: runner.failures,

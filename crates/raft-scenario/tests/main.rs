@@ -15,6 +15,7 @@ mod long_scripts;
 mod manual;
 mod meanings;
 mod misreadings;
+mod narration;
 mod needless_waits;
 mod negations;
 mod openings;

@@ -173,7 +173,8 @@ impl App {
         let mut scene = self.next_scene(pace);
         self.ui.locale = self.locale_for(&scene);
         let has_new_look = self.appearance.derive_for_scene(&scene);
-        self.player().watch(self.appearance.watched_layers(&scene));
+        self.player()
+            .watch(self.appearance.watched_layers(&scene), self.ui.locale);
         // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
         let shows_sequence = self.appearance.shows_sequence(tab);

@@ -2,14 +2,14 @@
 //! language, such as `crash S1` or `S1 leads`.
 
 use playground_text::{Text, problems};
-use raft_playground::session::Phrase;
+use raft_playground::session::{Action, Phrase};
 
 use super::App;
 
 impl App {
     /// Applies the phrase `text` according to `kind`:
     ///
-    /// - `do` runs it as an instruction.
+    /// - `do` runs it as an instruction, and `do-and-play` also starts playback at once.
     /// - `until` makes playback pause once it holds, and `forget` cancels that.
     /// - `skip-to` jumps to the moment at which it holds.
     /// - `holds`, the default, returns whether it holds now. The other kinds return `true` if they succeed.
@@ -23,6 +23,11 @@ impl App {
         }
         match kind {
             "do" => session.perform(phrase).map(|()| true),
+            "do-and-play" => {
+                session.perform(phrase)?;
+                session.update(Action::Play);
+                Ok(true)
+            }
             "until" => session.stop_when(phrase).map(|()| true),
             "skip-to" => session.skip_to(phrase).map(|()| true),
             "forget" => {

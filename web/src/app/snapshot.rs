@@ -50,6 +50,13 @@ struct Snapshot {
     properties: Vec<PropertySnapshot>,
     /// The notable events, in words.
     story: Vec<String>,
+    subtitle: Option<SubtitleSnapshot>,
+}
+
+#[derive(Serialize)]
+struct SubtitleSnapshot {
+    text: String,
+    past: bool,
 }
 
 #[derive(Serialize)]
@@ -164,6 +171,10 @@ impl Snapshot {
             }),
             slowdown: scene.slowdown_milli as f64 / 1_000.0,
             paced: scene.is_paced,
+            subtitle: scene.subtitle.as_ref().map(|subtitle| SubtitleSnapshot {
+                text: subtitle.text.text(locale),
+                past: subtitle.is_past,
+            }),
             lang: locale.lang.tag(),
             seed: session.seed().to_string(),
             trace_hash: format!("{:016x}", session.trace_hash()),

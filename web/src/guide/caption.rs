@@ -8,6 +8,7 @@ use raft_playground::model::exercise::ExerciseInput;
 use yew::prelude::*;
 
 use super::prediction;
+use super::subtitle::Line;
 use crate::ui::prose::prose;
 use crate::ui::{Part, Ui};
 
@@ -18,7 +19,7 @@ pub(crate) struct Props {
     pub(crate) is_numbered: bool,
     pub(crate) headline: Part,
     /// What is happening on the way to the next caption.
-    pub(crate) subtitle: Option<String>,
+    pub(crate) subtitle: Option<Line>,
     pub(crate) ui: Ui,
 }
 
@@ -62,7 +63,7 @@ pub(crate) fn view(props: &Props) -> Html {
         <div class={classes!("caption", is_numbered.then_some("numbered"))}>
             { for earlier.iter().map(|caption| html! { <div class="other told">{ caption.clone() }</div> }) }
             <div class={current_class} aria-live="polite">{ current }</div>
-            <div class="subtitle"><p>{ subtitle }</p></div>
+            <div class="subtitle">{ subtitle.unwrap_or_default().view(None) }</div>
             { headline }
             // The other captions are invisible, and make the height the same at every step.
             { for later.iter().map(|caption| html! { <div class="other">{ caption.clone() }</div> }) }

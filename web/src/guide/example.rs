@@ -24,6 +24,7 @@ use raft_playground::model::prose::plain;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
+use super::subtitle::Line;
 use super::{goals, prediction};
 use crate::logs::few_entries;
 use crate::ui::prose::prose;
@@ -43,9 +44,9 @@ pub(crate) struct Props {
     /// Whether a lesson continues after this example.
     pub(crate) lesson_has_next: bool,
     /// What is happening, while no caption applies.
-    pub(crate) subtitle: Option<String>,
+    pub(crate) subtitle: Option<Line>,
     /// What is happening while the tour's task is to watch.
-    pub(crate) news: Option<Text>,
+    pub(crate) news: Option<Line>,
     pub(crate) can_edit: bool,
     /// In an article, nothing closes the example or leads on to another one.
     pub(crate) is_in_article: bool,
@@ -86,13 +87,13 @@ pub(crate) fn view(props: &Props) -> Html {
                     }
                 }
                 if let Some(subtitle) = &props.subtitle {
-                    <p class="subtitle">{ subtitle.clone() }</p>
+                    { subtitle.view(Some("subtitle")) }
                 }
             </div>
             { room_for_captions(example, searched_question, ui.locale) }
             // Outside the scrolling area, so that it is always visible.
             if let Some(news) = &props.news {
-                <p class="task">{ news.text(ui.locale) }</p>
+                { news.view(Some("task")) }
             } else if let Some(hint) = open.hint {
                 <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.locale) }</p>
             }

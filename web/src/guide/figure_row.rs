@@ -4,11 +4,12 @@
 //!
 //! A host page can hide the prompt and its buttons with `::part(invitation)`.
 
-use playground_text::{Text, cluster, controls, examples as words};
+use playground_text::{Text, cluster, controls, examples as words, rules};
 use raft_playground::model::Scene;
 use raft_playground::model::example::OpenExample;
+use raft_playground::model::rules::rule_texts;
 use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::session::Action;
+use raft_playground::session::{Action, Rule};
 use yew::prelude::*;
 
 use super::{example, picture_switch};
@@ -22,6 +23,7 @@ const FULL_PAGE_ICON: &str = "M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6";
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) prompt: Prompt,
+    pub(crate) rules_off: Vec<Rule>,
     pub(crate) controls: Controls,
     pub(crate) can_start_over: bool,
     /// The stop at which the reader has left the example.
@@ -41,7 +43,10 @@ pub(crate) enum Prompt {
     /// Also says that a click restarts a crashed server.
     CrashOrRestart,
     /// What came of the reader's action, in a figure that has no caption to say so.
-    News(Text),
+    News {
+        text: Text,
+        is_past: bool,
+    },
 }
 
 impl Prompt {
@@ -79,6 +84,7 @@ pub(crate) fn view(props: &Props) -> Html {
         <div class="figure-row" part={(!has_controls).then_some("invitation")}>
             <div class="lead">
                 { props.picture.map(|picture| picture_switch::view(picture, ui)) }
+                { rules_off(props) }
                 <div class="prompt" part="invitation">{ prompt(props) }</div>
                 if props.needs_heal {
                     <button class="lone-heal" part="invitation" onclick={HEAL.on_click(ui)}>
@@ -108,6 +114,29 @@ pub(crate) fn view(props: &Props) -> Html {
             { buttons(props) }
         </div>
     }
+}
+
+/// Says that the cluster is not running Raft, and which rules it lacks. The verdict on a guess needs the room.
+fn rules_off(
+    Props {
+        rules_off,
+        controls,
+        ui,
+        ..
+    }: &Props,
+) -> Option<Html> {
+    let has_verdict =
+        matches!(controls, Controls::Stops { open, guess, .. } if example::verdict(open, *guess, ui.locale).is_some());
+    if rules_off.is_empty() || has_verdict {
+        return None;
+    }
+    let statement = |&rule: &Rule| {
+        let [statement, _consequence] = rule_texts(rule);
+        statement.text(ui.locale)
+    };
+    let statements: Vec<String> = rules_off.iter().map(statement).collect();
+    let label = rules::off_in_short(rules_off.len() as u64).text(ui.locale);
+    Some(html! { <span class="rules-off" title={statements.join("\n")}>{ label }</span> })
 }
 
 fn full_page_button(ui: &Ui) -> Html {
@@ -149,7 +178,10 @@ fn prompt(props: &Props) -> Html {
     }
     let [click, tap] = match prompt {
         Prompt::Nothing => return Html::default(),
-        Prompt::News(news) => return html! { <span class="news">{ news.text(ui.locale) }</span> },
+        Prompt::News { text, is_past } => {
+            let class = classes!("news", is_past.then_some("past-line"));
+            return html! { <span {class}>{ text.text(ui.locale) }</span> };
+        }
         Prompt::Crash => [words::click_to_crash(), words::tap_to_crash()],
         Prompt::CrashOrRestart => [words::click_to_restart(), words::tap_to_restart()],
     };
@@ -195,7 +227,7 @@ fn stop_buttons(open: &OpenExample, ui: &Ui) -> Html {
             if open.stop_count() > 1 {
                 { example::back_button(open, ui) }
                 <span>
-                    { words::step_in_short(open.reached.max(1) as u64, open.stop_count() as u64).text(ui.locale) }
+                    { words::step_in_short(open.shown_number() as u64, open.stop_count() as u64).text(ui.locale) }
                 </span>
             }
             <button class="primary" onclick={ui.click(action)}>{ forward.text(ui.locale) }</button>

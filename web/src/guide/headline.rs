@@ -4,10 +4,12 @@ use playground_text::Locale;
 use raft_playground::view::Headline;
 use yew::prelude::*;
 
-pub(crate) fn view((Headline { main, detail }, locale): &(Headline, Locale)) -> Html {
+pub(crate) fn view((Headline { main, detail }, is_past, locale): &(Headline, bool, Locale)) -> Html {
     html! {
         <div class="headline">
-            <p>{ main.text(*locale) }{ " " }<span>{ detail.as_ref().map(|detail| detail.text(*locale)) }</span></p>
+            <p class={is_past.then_some("past-line")}>
+                { main.text(*locale) }{ " " }<span>{ detail.as_ref().map(|detail| detail.text(*locale)) }</span>
+            </p>
         </div>
     }
 }

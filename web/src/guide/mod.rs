@@ -20,5 +20,6 @@ pub(crate) mod puzzle;
 pub(crate) mod remote;
 mod role_diagram;
 pub(crate) mod story;
+pub(crate) mod subtitle;
 pub(crate) mod tabs;
 pub(crate) mod trace;

@@ -67,6 +67,7 @@ fn invitation(page: &Page) -> Option<Part> {
         return None;
     }
     let props = figure_row::Props {
+        rules_off: page.scene.cluster.off.clone(),
         prompt: Prompt::invitation(scene),
         controls: Controls::None,
         can_start_over: page.has_acted,

@@ -106,7 +106,8 @@ fn caption(page: &Page) -> Part {
 fn control_row(page: &Page) -> Option<Part> {
     let controls = controls(page);
     let prompt = prompt(page);
-    if prompt == Prompt::Nothing && controls == Controls::None {
+    let rules_off = page.scene.cluster.off.clone();
+    if prompt == Prompt::Nothing && controls == Controls::None && rules_off.is_empty() {
         return None;
     }
 
@@ -115,6 +116,7 @@ fn control_row(page: &Page) -> Option<Part> {
     let needs_heal = page.needs_heal_button() && !matches!(controls, Controls::Stops { .. });
     let props = figure_row::Props {
         prompt,
+        rules_off,
         controls,
         can_start_over: page.has_acted && !has_stops(page),
         left_stop: page
@@ -162,7 +164,10 @@ fn prompt(page: &Page) -> Prompt {
     if appearance.is_readonly || !has_servers {
         Prompt::Nothing
     } else if page.has_acted && !show.has_captions() {
-        Prompt::News(narration(scene, appearance.layers).main)
+        Prompt::News {
+            text: narration(scene, appearance.layers).main,
+            is_past: scene.has_past_subtitle(),
+        }
     } else {
         Prompt::invitation(scene)
     }

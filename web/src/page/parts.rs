@@ -17,6 +17,7 @@ use raft_playground::view::{self};
 
 use super::Page;
 use crate::guide::headline;
+use crate::guide::subtitle::Line;
 use crate::logs;
 use crate::menus::zone_bar;
 use crate::ring::{clients, legend, partition_line, pointer};
@@ -76,13 +77,13 @@ pub(super) fn zone_bar(page: &Page) -> Option<Part> {
 
 pub(super) fn headline(page: &Page) -> Part {
     let text = view::narration(page.scene, page.appearance.layers);
-    Part::new(headline::view, (text, page.ui.locale))
+    Part::new(headline::view, (text, page.scene.has_past_subtitle(), page.ui.locale))
 }
 
 /// The line that takes a caption's place while an example plays. It is empty until something happens.
-pub(super) fn subtitle(page: &Page) -> Option<String> {
-    let text = page.scene.subtitle.as_ref().map(|text| text.text(page.ui.locale));
-    page.scene.is_between_captions().then(|| text.unwrap_or_default())
+pub(super) fn subtitle(page: &Page) -> Option<Line> {
+    let line = || Line::of(page.scene, page.ui.locale).unwrap_or_default();
+    page.scene.is_between_captions().then(line)
 }
 
 // The log table.

@@ -7,7 +7,7 @@ import { tags } from "@lezer/highlight";
 
 /** A keyword that is followed by free text. */
 const PROSE =
-  /^(title|text|description|question|answer|keywords|hint|learned|say|ask|标题|说明|问题|回答|关键词|提示|收获|说|问)\s*[:：]/i;
+  /^(title|text|description|question|answer|keywords|hint|learned|say|ask|narrate|标题|说明|问题|回答|关键词|提示|收获|说|问|旁白)\s*[:：]/i;
 /** The name of a setting, or of another line in the header. */
 const HEADING = /^([a-z -]+|目标)(?=[:：])|^(log|term|vote|zone|timeouts) of\b/i;
 /** The beginning of a step. */

@@ -4,6 +4,7 @@ pub(crate) mod acts;
 pub(crate) mod decision;
 pub mod event;
 pub mod flight;
+pub mod happening;
 pub mod link;
 pub mod reason;
 mod refusals;

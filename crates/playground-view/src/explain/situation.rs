@@ -21,9 +21,9 @@ pub struct Headline {
 
 /// The event that playback is showing, or else the headline. A lost majority is always mentioned.
 pub fn narration(scene: &Scene, layers: Layers) -> Headline {
-    match scene.subtitle.clone() {
-        Some(main) => Headline {
-            main,
+    match &scene.subtitle {
+        Some(subtitle) => Headline {
+            main: subtitle.text.clone(),
             detail: scene.situation.shortage.map(|shortage| describe_shortage(shortage).0),
         },
         None => headline(scene, layers),

@@ -14,6 +14,7 @@ mod commands;
 mod crashes;
 mod decisions;
 mod elections;
+mod happenings;
 mod majorities;
 mod network;
 mod replication;
@@ -35,6 +36,7 @@ pub(crate) use self::step::is_made_to_time_out;
 use playground_model::{Role, Story};
 
 use crate::explain::flight;
+use crate::explain::happening::Happening;
 
 const LINES_SHOWN: usize = 50;
 /// Beyond this many lines, the older half is dropped. Rewinding to a dropped line replays the history.
@@ -66,6 +68,7 @@ struct StateBefore {
     configurations: Vec<(NodeId, Configuration)>,
     stalled_disks: Vec<NodeId>,
     drifting_clocks: Vec<NodeId>,
+    cut_links: Vec<(NodeId, NodeId)>,
     /// The votes in the elections that were under way.
     ballots: Vec<Ballot>,
     /// The requests that were awaiting an answer.
@@ -106,6 +109,8 @@ impl StateBefore {
     fn update_faults(&mut self, timeline: &Timeline) {
         self.stalled_disks.clear();
         self.drifting_clocks.clear();
+        self.cut_links.clear();
+        self.cut_links.extend(timeline.world().network().cuts());
         for server in timeline.world().servers() {
             if server.disk().is_stalled() {
                 self.stalled_disks.push(server.id());
@@ -172,14 +177,7 @@ impl Narrator {
         let now = timeline.world().now();
         self.time_range = *self.time_range.start()..=now.max(*self.time_range.end());
 
-        // Find the events that have not been narrated. There are none if this step is being replayed after a rewind.
-        let events = timeline.events();
-        let new_count = events
-            .iter()
-            .rev()
-            .take_while(|event| event.id.0 > self.last_event)
-            .count();
-        let new = &events[events.len() - new_count..];
+        let new = self.untold_events(timeline);
         let Some(last) = new.last() else { return };
         self.last_event = last.id.0;
 
@@ -201,6 +199,27 @@ impl Narrator {
         if self.lines.len() > LINES_REMEMBERED {
             self.forget_oldest_lines(now);
         }
+    }
+
+    /// What the last step shows. Must be called before [`Narrator::update`] has seen that step.
+    pub fn happening(&self, timeline: &Timeline) -> Option<Happening> {
+        let step = StepContext {
+            timeline,
+            events: self.untold_events(timeline),
+            before: &self.before,
+        };
+        step.happening()
+    }
+
+    /// The events that have not been narrated. There are none if a step is being replayed after a rewind.
+    fn untold_events<'a>(&self, timeline: &'a Timeline) -> &'a [Event] {
+        let events = timeline.events();
+        let new_count = events
+            .iter()
+            .rev()
+            .take_while(|event| event.id.0 > self.last_event)
+            .count();
+        &events[events.len() - new_count..]
     }
 
     /// Drops the older half of the lines, and shrinks the covered range to match.

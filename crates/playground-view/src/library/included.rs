@@ -19,7 +19,7 @@ use raft_scenario::included::{CHAPTERS, Included, SYNONYMS};
 use raft_scenario::{Play, Scenario};
 use raft_sim::{Code, Moment, Timeline};
 
-use super::{blank_stop, to_example};
+use super::{blank_stop, story_start, to_example, to_sequence_options};
 use crate::cast::cast;
 use crate::outcomes::{Endings, HistoryEnd, Outcomes, outcomes};
 
@@ -80,6 +80,9 @@ fn translated(mut example: Example, translation: &mut Translation<'_>) -> Rc<Exa
     }
     for (number, stop) in (1..).zip(&mut example.stops) {
         replace(&format!("caption.{number}"), &mut stop.text);
+        for (nth, narration) in (1..).zip(&mut stop.outline.narration) {
+            replace(&format!("narration.{number}.{nth}"), &mut narration.text);
+        }
         for (server, note) in &mut stop.notes {
             replace(&format!("note.{number}.{server}"), note);
         }
@@ -168,6 +171,7 @@ fn code_at(play: &Play, moment: Moment) -> Rc<str> {
 struct Twin {
     /// The rule that the original scenario switches off.
     rule: Rule,
+    start: Moment,
     /// The twin's only stop, at its end. `add_to` fills in the caption.
     stop: Stop,
     cast: Cast,
@@ -187,8 +191,10 @@ impl Twin {
         };
 
         let stop = blank_stop(ends.on.moment());
+        let sequence = to_sequence_options(scenario, &play, stop.moment(), Lang::En);
         Twin {
             rule,
+            start: story_start(&play, &sequence).min(stop.moment()),
             code: code_at(&play, ends.on.moment()),
             cast: cast(&play, std::slice::from_ref(&stop)),
             stop,
@@ -205,6 +211,8 @@ impl Twin {
             id: example.id_with_rule(),
             title: example.title.clone(),
             code: self.code.clone(),
+            start_step: self.start.step,
+            start_us: self.start.at.0,
             stops: vec![Stop {
                 text: words::with_rule(statement).text(lang).into(),
                 clients,

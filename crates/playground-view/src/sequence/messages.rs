@@ -90,7 +90,7 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
 }
 
 /// Words a command as a request to a server, if it is one. A new membership is given by its voters only.
-pub(super) fn operator_request(command: &Command) -> Option<Text> {
+pub(crate) fn operator_request(command: &Command) -> Option<Text> {
     match command {
         Command::ChangeMembers {
             change: Change::Replace(members),

@@ -20,6 +20,8 @@ mod messages;
 mod recorder;
 mod states;
 
+pub(crate) use messages::operator_request;
+
 use raft_core::{ElectionStyle, Instant, Rule};
 use raft_sim::{Command, Cursor, EventId, MilestoneKind, Moment, Recording, Timeline, World};
 

@@ -76,7 +76,7 @@ impl Clip {
         current_us..=current_us
     }
 
-    /// The range from just before the action that leads to the first stop until the last stop.
+    /// The range from the start of the story until the last stop.
     fn whole_example_range(&mut self, script: &Script) -> Range {
         let last_stop_us = self.stops[self.stops.len() - 1].at_us;
         if self.stops.len() == 1 {
@@ -85,11 +85,7 @@ impl Clip {
             return from_us.min(last_stop_us)..=to_us.max(last_stop_us);
         }
 
-        let first_stop_step = self.stops[0].pose.step.unwrap_or(0);
-        let leading_action = script.actions_within(first_stop_step).next();
-        // Start a microsecond early, so that the clip opens with the cluster as it was before the action.
-        let from_us = leading_action.map_or(0, |action| action.start().saturating_sub(1));
-        from_us..=last_stop_us
+        self.example.as_ref().map_or(0, |example| example.start_us)..=last_stop_us
     }
 
     /// The range from the first command to the consequences of the last one that a clip could reach.

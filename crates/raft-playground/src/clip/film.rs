@@ -1,15 +1,21 @@
-//! The frames of a clip. They follow the director's pace, and hold still for captions.
+//! The frames of a clip. The picture holds still for each caption, and the director tells the story between two
+//! captions as it does on the page.
 //!
-//! Each shot contributes three runs of frames: moving ones up to its pose, one long frame at the pose, and moving ones
-//! up to the next shot. Moving frames are equally long, so the cluster time between them sets the speed.
+//! Frames in which something moves are equally long, so the cluster time between them sets the speed.
 
+use playground_model::Subtitle;
+use playground_model::example::{Outline, Stop};
+use playground_model::prose::Span;
 use playground_picture::sheet::FrameLayout;
-use playground_text::{Text, share as words};
+use playground_text::{Text, beats, share as words};
+use playground_view::explain::happening::Weight;
+use raft_core::Instant;
 
-use super::Look;
 use super::shots::Shot;
-use crate::director::{Footage, pace_to_stop};
-use crate::session::Position;
+use super::{Clip, Look, Range};
+use crate::director::beats::{Beat, of_story};
+use crate::director::{self, Footage, Position, reading_us, tell};
+use crate::session::Moment;
 
 /// The maximum length of a clip.
 pub const SECONDS_MAX: u64 = 120;
@@ -17,9 +23,7 @@ pub const SECONDS_MAX: u64 = 120;
 const WIDTH: f64 = 640.0;
 /// Twenty frames a second. GIF delays are in hundredths of a second.
 const FRAME_MS: u64 = 50;
-/// The longest time between two captions.
-const STRETCH_SECONDS_MAX: f64 = 8.0;
-/// The minimum time for which a shot holds still. The last frame is held for an extra `REST_MS`.
+/// The minimum time for which a caption holds still. The last frame is held for an extra `REST_MS`.
 const HOLD_MS: u64 = 500;
 const REST_MS: u64 = 2_500;
 
@@ -27,57 +31,21 @@ const REST_MS: u64 = 2_500;
 pub struct Film {
     pub(super) look: Look,
     pub(super) layout: FrameLayout,
-    shots: Vec<Shot>,
-    frames: Vec<Frame>,
+    pub(super) shots: Vec<Shot>,
+    pub(super) frames: Vec<Frame>,
 }
 
-#[derive(Clone, Copy)]
-struct Frame {
-    position: Position,
-    /// The index of the shot whose caption is shown.
-    shot: usize,
+pub(super) struct Frame {
+    pub(super) position: Position,
+    /// The index of the latest shot. Its caption is shown until there is a subtitle.
+    pub(super) shot: usize,
+    /// Whether this is the frame that holds still for that shot.
+    pub(super) is_shot: bool,
+    pub(super) subtitle: Option<Subtitle>,
     delay_ms: u64,
 }
 
-/// What one frame shows.
-pub(super) struct FrameContent<'a> {
-    pub(super) position: Position,
-    pub(super) shot: &'a Shot,
-    /// Whether the cluster has moved on from what the shot's caption describes.
-    pub(super) is_past: bool,
-}
-
 impl Film {
-    /// `shots` must not be empty. `servers` is the number of servers at the end of the clip.
-    pub(super) fn new(
-        shots: Vec<Shot>,
-        end_us: u64,
-        footage: &Footage,
-        look: Look,
-        servers: usize,
-    ) -> Result<Film, Text> {
-        let frames = plan_frames(&shots, end_us, footage, &look);
-        let seconds = frames.iter().map(|frame| frame.delay_ms).sum::<u64>().div_ceil(1_000);
-        if seconds > SECONDS_MAX {
-            return Err(words::too_long(seconds, SECONDS_MAX));
-        }
-
-        let captioned = if look.has_captions { &shots[..] } else { &[] };
-        let captions = captioned.iter().map(|shot| &*shot.caption);
-        Ok(Film {
-            layout: FrameLayout::new(
-                look.width.unwrap_or(WIDTH),
-                look.arrangement,
-                look.layers,
-                servers,
-                captions,
-            ),
-            look,
-            shots,
-            frames,
-        })
-    }
-
     /// The width and height in pixels.
     pub fn size(&self) -> (f64, f64) {
         self.layout.pixels()
@@ -87,94 +55,147 @@ impl Film {
     pub fn delays_ms(&self) -> impl Iterator<Item = u64> {
         self.frames.iter().map(|frame| frame.delay_ms)
     }
+}
 
-    pub(super) fn area(&self) -> (f64, f64) {
-        self.layout.area
+impl Clip {
+    /// Plans the frames of a clip.
+    pub fn film(&mut self, range: &Range, look: &Look) -> Result<Film, Text> {
+        // The survey only serves to reject a range that is empty, too far ahead or too busy.
+        self.survey(range)?;
+        let shots = self.held_shots(range, look.layers);
+        let mut frames = Vec::new();
+        for (nth, shot) in shots.iter().enumerate() {
+            let next = shots.get(nth + 1);
+            let is_end = next.is_none() && shot.is_stop && shot.at_us == *range.end();
+            let story = if is_end {
+                None
+            } else {
+                Some(self.story_between(shot, next, *range.end(), look))
+            };
+            let moving = story.map(|story| sample(&story, nth)).unwrap_or_default();
+            frames.push(Frame {
+                position: shot.pose,
+                shot: nth,
+                is_shot: true,
+                subtitle: None,
+                delay_ms: hold_ms(shot, look, &moving),
+            });
+            frames.extend(moving);
+        }
+        if let Some(last) = frames.last_mut() {
+            last.delay_ms += REST_MS;
+        }
+
+        let seconds = frames.iter().map(|frame| frame.delay_ms).sum::<u64>().div_ceil(1_000);
+        if seconds > SECONDS_MAX {
+            return Err(words::too_long(seconds, SECONDS_MAX));
+        }
+        Ok(Film {
+            layout: self.frame_layout(&shots, &frames, *range.end(), look),
+            look: look.clone(),
+            shots,
+            frames,
+        })
     }
 
-    pub(super) fn frame(&self, nth: usize) -> Option<FrameContent<'_>> {
-        let frame = self.frames.get(nth)?;
-        let shot = &self.shots[frame.shot];
-        Some(FrameContent {
-            position: frame.position,
-            shot,
-            is_past: shot.is_stop && frame.position != shot.pose,
-        })
+    /// The way from a shot to the next one, or else to the time `end_us`.
+    fn story_between(&mut self, shot: &Shot, next: Option<&Shot>, end_us: u64, look: &Look) -> director::Film {
+        let to = next.map_or(Position::at(end_us), |next| next.pose);
+        self.player.go_to_position(shot.pose);
+        let footage = self.player.look_ahead(to.us);
+        let stop = match to.step {
+            Some(step) => Moment {
+                step,
+                at: Instant(to.us),
+            },
+            None => footage.moment_at(to.us),
+        };
+
+        let mut beats = if self.shown_scene.trace.is_some() {
+            self.beats_of_trace(&footage, next.is_some())
+        } else {
+            let no_outline = Outline::default();
+            let mut stops = self.example.iter().flat_map(|example| example.stops.iter().enumerate());
+            let is_ahead = |&(nth, ahead): &(usize, &Stop)| Some(nth) > shot.example_stop && ahead.moment() >= stop;
+            let outline = stops.find(is_ahead).map_or(&no_outline, |(_, ahead)| &ahead.outline);
+            of_story(&footage, outline, stop, look.layers, self.locale)
+        };
+        if !look.has_captions {
+            for beat in &mut beats {
+                beat.text = beats::verbatim("");
+            }
+        }
+        tell(&footage, &beats, stop, look.layers, self.locale)
+    }
+
+    /// A trace has no happenings, so its lines come from its story.
+    fn beats_of_trace(&mut self, footage: &Footage, ends_at_stop: bool) -> Vec<Beat> {
+        let beat = |shot: &Shot| Beat {
+            text: beats::verbatim(&shot.text()),
+            focus: None,
+            weight: Weight::TurningPoint,
+            from: footage.moment_at(shot.at_us),
+            event: footage.moment_at(shot.at_us),
+            rest: footage.moment_at(shot.pose.us.min(footage.end_us)),
+            outdated: None,
+        };
+        let range = footage.from.at.0 + 1..=footage.end_us;
+        self.main_lines(&range, ends_at_stop).iter().map(beat).collect()
+    }
+
+    /// A layout with room for every caption and subtitle.
+    fn frame_layout(&mut self, shots: &[Shot], frames: &[Frame], end_us: u64, look: &Look) -> FrameLayout {
+        let mut captions: Vec<Vec<Span>> = Vec::new();
+        if look.has_captions {
+            let subtitles = frames.iter().filter_map(|frame| frame.subtitle.as_ref());
+            captions.extend(subtitles.map(|subtitle| vec![Span::words(subtitle.text.text(self.locale))]));
+            captions.dedup();
+            captions.extend(shots.iter().map(|shot| shot.caption.clone()));
+        }
+        FrameLayout::new(
+            look.width.unwrap_or(WIDTH),
+            look.arrangement,
+            look.layers,
+            self.scene_at(Position::at(end_us)).seats(),
+            captions.iter().map(Vec::as_slice),
+        )
     }
 }
 
-fn plan_frames(shots: &[Shot], end_us: u64, footage: &Footage, look: &Look) -> Vec<Frame> {
-    let mut frames = Vec::new();
-    for (nth, shot) in shots.iter().enumerate() {
-        let frame = |position, delay_ms| Frame {
-            position,
-            shot: nth,
-            delay_ms,
-        };
-
-        let next = shots.get(nth + 1);
-        let times = frame_times(shot.at_us, next.map_or(end_us, |next| next.at_us), footage, look);
-        let moving = times
-            .into_iter()
-            .filter(|&us| us != shot.pose.us)
-            .map(|us| frame(Position::at(us), FRAME_MS));
-        let (before, mut after): (Vec<Frame>, Vec<Frame>) = moving.partition(|frame| frame.position.us < shot.pose.us);
-        if next.is_none() && end_us > shot.pose.us {
-            after.push(frame(Position::at(end_us), FRAME_MS));
+/// The frames of a story that follows the shot with this index. While nothing changes, one frame lasts longer.
+fn sample(story: &director::Film, shot: usize) -> Vec<Frame> {
+    let mut frames: Vec<Frame> = Vec::new();
+    let frame_us = FRAME_MS * 1_000;
+    for nth in 0..=story.real_us().div_ceil(frame_us) {
+        // The last frame shows the end of the story with its last line, before that line turns gray.
+        let real_us = nth * frame_us;
+        let position = story.position(real_us);
+        let subtitle = story.subtitle(real_us.min(story.real_us().saturating_sub(1)));
+        match frames.last_mut() {
+            Some(last) if (last.position, &last.subtitle) == (position, &subtitle) => last.delay_ms += FRAME_MS,
+            _ => frames.push(Frame {
+                position,
+                shot,
+                is_shot: false,
+                subtitle,
+                delay_ms: FRAME_MS,
+            }),
         }
-
-        let moving_ms = (before.len() + after.len()) as u64 * FRAME_MS;
-        frames.extend(before);
-        frames.push(frame(shot.pose, hold_ms(shot, look, moving_ms)));
-        frames.extend(after);
     }
-    if let Some(last) = frames.last_mut() {
-        last.delay_ms += REST_MS;
-    }
-
     frames
 }
 
-/// How long the picture holds still at a shot's pose, if the shot's moving frames take `moving_ms`.
-fn hold_ms(shot: &Shot, look: &Look, moving_ms: u64) -> u64 {
-    let reading_ms = if look.has_captions { reading_ms(&shot.text()) } else { 0 };
-    // A story line can be read while the picture moves. For a stop, the picture holds still for at least half of the
-    // reading time.
-    let hold_ms_min = if shot.is_stop { reading_ms / 2 } else { 0 };
-    reading_ms.saturating_sub(moving_ms).max(hold_ms_min).max(HOLD_MS)
-}
-
-/// The frame times from `from_us` until just before `to_us`.
-fn frame_times(from_us: u64, to_us: u64, footage: &Footage, look: &Look) -> Vec<u64> {
-    let pace = pace_to_stop(
-        &footage.between(from_us, to_us),
-        look.layers,
-        from_us,
-        to_us,
-        STRETCH_SECONDS_MAX,
-    );
-    let real_times = (0..pace.real_us()).step_by(FRAME_MS as usize * 1_000);
-    let mut times: Vec<u64> = real_times
-        .map(|us| pace.cluster_us(us))
-        .filter(|&us| us < to_us)
-        .collect();
-    times.dedup();
-    times
-}
-
-/// The time needed to read a caption: a moment to find it, then about 220 English words or 350 Chinese characters a
-/// minute.
-fn reading_ms(text: &str) -> u64 {
-    const FINDING_MS: u64 = 700;
-    const LETTER_MS: u64 = 50;
-    const CJK_CHARACTER_MS: u64 = 170;
-    const FIRST_CJK: char = '\u{2e80}';
-    let letter_ms = |letter: char| {
-        if letter >= FIRST_CJK {
-            CJK_CHARACTER_MS
-        } else {
-            LETTER_MS
-        }
+/// How long the picture holds still for a shot. Up to half of its caption can be read during the frames that follow.
+fn hold_ms(shot: &Shot, look: &Look, following: &[Frame]) -> u64 {
+    let reading_ms = if look.has_captions {
+        reading_us(&shot.text()) / 1_000
+    } else {
+        0
     };
-    FINDING_MS + text.chars().map(letter_ms).sum::<u64>()
+    let still_shown = following.iter().take_while(|frame| frame.subtitle.is_none());
+    let still_shown_ms = still_shown.map(|frame| frame.delay_ms).sum();
+    reading_ms
+        .saturating_sub(still_shown_ms)
+        .max(reading_ms / 2)
+        .max(HOLD_MS)
 }

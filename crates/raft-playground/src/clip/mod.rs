@@ -4,7 +4,7 @@
 //! [`Clip::film`] once to plan the frames, and then [`Clip::frame`] for each. A strip takes only [`Clip::strip`].
 //!
 //! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `shots` finds the
-//! moments that get a caption, and `film` fills the time between them with frames, at the director's pace.
+//! moments that get a caption, and `film` fills the time between them with the director's beats.
 //! `defaults` chooses the range, `poster` draws a single shot, and `strip` draws several.
 //!
 //! The *reader* is the person who saves the clip.
@@ -25,7 +25,8 @@ use playground_text::{Locale, Text, share as words};
 pub use film::{Film, SECONDS_MAX};
 
 use playground_model::example::{Example, OpenExample};
-use playground_model::{Highlight, Layers, Scene, prose};
+use playground_model::prose::{self, Span};
+use playground_model::{Highlight, Layers, Scene};
 use playground_picture::palette::Theme;
 use playground_picture::svg::{Colors, Element};
 use playground_picture::{Arrangement, Caption, Still, sheet};
@@ -34,7 +35,6 @@ use crate::director::{Footage, scout};
 use crate::lesson::LinkTarget;
 use crate::session::{Player, Position, Session};
 use defaults::Script;
-use film::FrameContent;
 use shots::{Shot, join_sentences};
 
 /// A stretch of cluster time, in microseconds.
@@ -209,14 +209,6 @@ impl Clip {
         choices
     }
 
-    /// Plans the frames of a clip.
-    pub fn film(&mut self, range: &Range, look: &Look) -> Result<Film, Text> {
-        let footage = self.survey(range)?;
-        let shots = self.film_shots(range, look.layers);
-        let servers = self.scene_at(Position::at(*range.end())).seats();
-        Film::new(shots, *range.end(), &footage, look.clone(), servers)
-    }
-
     /// What there is to see in a range. Fails if it is empty, ends too far beyond the history or has too many events.
     fn survey(&mut self, range: &Range) -> Result<Footage, Text> {
         if range.is_empty() {
@@ -238,32 +230,33 @@ impl Clip {
 
     /// Draws a frame. Drawing frames in order is fastest.
     pub fn frame(&mut self, film: &Film, nth: usize) -> Option<Element> {
-        let FrameContent {
-            position,
-            shot,
-            is_past,
-        } = film.frame(nth)?;
+        let frame = film.frames.get(nth)?;
+        let shot = &film.shots[frame.shot];
         let still = Still {
-            size: film.area(),
+            size: film.layout.area,
             ..self.still_settings(&film.look)
         };
+        let (spans, is_past) = match &frame.subtitle {
+            Some(subtitle) => (vec![Span::words(subtitle.text.text(self.locale))], subtitle.is_past),
+            None => (shot.caption.clone(), shot.is_stop && !frame.is_shot),
+        };
         let caption = Caption {
-            spans: &shot.caption,
+            spans: &spans,
             is_past,
-            clock: &playground_text::controls::seconds(position.us).text(self.locale),
+            clock: &playground_text::controls::seconds(frame.position.us).text(self.locale),
         };
 
-        // A stop's highlights and notes apply only until its caption is in the past.
-        let stop = if is_past { None } else { shot.example_stop };
-        let mut scene = self.scene_at_stop(position, stop);
-        // A paused picture moves its messages apart, which would make them jerk from frame to frame.
-        let is_moving = film.frame(nth + 1).is_some_and(|next| next.position.us != position.us);
-        let is_at_captioned_moment = position.us == shot.pose.us;
-        Rc::make_mut(&mut scene).playing = is_moving && !is_at_captioned_moment;
+        // A stop's highlights and notes apply only to its own frame.
+        let stop = if frame.is_shot { shot.example_stop } else { None };
+        let mut scene = self.scene_at_stop(frame.position, stop);
+        let edited = Rc::make_mut(&mut scene);
+        // A paused picture moves its messages apart, which would make them jerk whenever a line is being read.
+        edited.playing = !frame.is_shot;
+        edited.subtitle.clone_from(&frame.subtitle);
         Some(sheet::frame(
             &still,
             &scene,
-            position.us,
+            frame.position.us,
             film.look.has_captions.then_some(&caption),
             film.layout,
         ))

@@ -123,22 +123,25 @@ impl Clip {
         (&before[..first_covered], after)
     }
 
-    /// The shots of an animation. If it has several stops, only a few of the lines around them are kept.
-    pub(super) fn film_shots(&mut self, range: &Range, layers: Layers) -> Vec<Shot> {
-        let mut shots = self.collect_shots(range);
-        if has_several_stops(&shots) {
-            // Each run is either a single stop or consecutive lines.
-            let runs = shots.chunk_by(|one, next| !one.is_stop && !next.is_stop);
-            shots = runs.flat_map(keep_main_lines).cloned().collect();
-        }
-
-        let begins_with_stop = shots
-            .first()
-            .is_some_and(|shot| shot.is_stop && shot.at_us <= *range.start());
-        if !begins_with_stop {
+    /// The shots for which an animation holds still: the stops, after an opening shot unless one begins the range.
+    pub(super) fn held_shots(&mut self, range: &Range, layers: Layers) -> Vec<Shot> {
+        let stops = self.stops.iter().filter(|stop| range.contains(&stop.at_us));
+        let mut shots: Vec<Shot> = stops.cloned().collect();
+        if shots.first().is_none_or(|first| first.at_us > *range.start()) {
             shots.insert(0, self.opening_shot(range, layers));
         }
         shots
+    }
+
+    /// The shots of the lines in a range. On the way to a stop, only a few are kept.
+    pub(super) fn main_lines(&mut self, range: &Range, ends_at_stop: bool) -> Vec<Shot> {
+        let mut shots = self.collect_shots(range);
+        shots.retain(|shot| !shot.is_stop);
+        if ends_at_stop {
+            keep_main_lines(&shots).into_iter().cloned().collect()
+        } else {
+            shots
+        }
     }
 
     /// The shots that summarize a range: its stops and its last shot, or all of its shots if there are too few stops.
@@ -161,7 +164,15 @@ impl Clip {
             let picture = Picture::new(&scene, Still::SIZE, layers, self.locale);
             picture.summary(&scene.servers).text(self.locale)
         });
-        Shot::of_text(us, text)
+        let shot = Shot::of_text(us, text);
+        // An example's story can begin between two steps that have the same time.
+        match self.example.as_ref().map(|example| example.start()) {
+            Some(start) if start.at.0 == *range.start() => Shot {
+                pose: start.into(),
+                ..shot
+            },
+            _ => shot,
+        }
     }
 
     /// The times of the last `count` lines up to a time.

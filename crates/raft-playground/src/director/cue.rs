@@ -1,12 +1,24 @@
 //! What there is to see in a stretch of a history, whether it is simulated or a trace.
 
 use playground_model::{Actor, Layer, Layers, MessageKind, StoryKind};
+use playground_view::explain::happening::Happening;
+use raft_sim::{Instant, Moment};
+
+use super::flights::Flight;
 
 /// The cues of a stretch, and the time scales of its cluster.
 #[derive(Clone, Debug)]
 pub struct Footage {
     /// Sorted by their start.
     pub cues: Vec<Cue>,
+    /// In order. A trace has none.
+    pub happenings: Vec<Happening>,
+    /// In the order in which they leave. A trace has none.
+    pub flights: Vec<Flight>,
+    /// Where the stretch begins. In a trace, only the times of moments mean anything.
+    pub from: Moment,
+    /// The time of each simulation step after `from`.
+    pub step_times_us: Vec<u64>,
     /// How far the search got. In a busy cluster, that can be less than was asked for.
     pub end_us: u64,
     /// For how long an event's marks are fresh. This is about one message's flight.
@@ -28,6 +40,7 @@ pub enum Sight {
     /// A message in flight. Heartbeats, their replies and retries bring news only if their arrival changes something.
     Message {
         kind: MessageKind,
+
         has_news: bool,
         is_lost: bool,
     },
@@ -49,11 +62,6 @@ impl Cue {
         !matches!(self.sight, Sight::Message { has_news: false, .. })
     }
 
-    /// Whether this is an event that takes over the subtitle.
-    pub(super) fn is_headline(&self) -> bool {
-        matches!(self.sight, Sight::Event(kind, _) if kind.is_news())
-    }
-
     pub(super) fn is_visible(&self, layers: Layers) -> bool {
         match self.sight {
             Sight::Message { kind, .. } => layers.has(kind.layer()),
@@ -64,17 +72,21 @@ impl Cue {
 }
 
 impl Footage {
-    /// The news that is on screen between two times.
-    pub(crate) fn between(&self, from_us: u64, to_us: u64) -> Footage {
-        let cues = self
-            .cues
-            .iter()
-            .filter(|cue| cue.has_news() && from_us <= cue.to_us && cue.from_us <= to_us);
-        Footage {
-            cues: cues.copied().collect(),
-            end_us: to_us,
-            ..*self
+    /// The moment after everything that happens up to a time.
+    pub(crate) fn moment_at(&self, us: u64) -> Moment {
+        Moment {
+            step: self.from.step + self.step_times_us.partition_point(|&step_us| step_us <= us) as u64,
+            at: Instant(us),
         }
+    }
+
+    pub(super) fn time_of_step(&self, step: u64) -> Option<Instant> {
+        let index = usize::try_from(step.checked_sub(self.from.step + 1)?).ok()?;
+        self.step_times_us.get(index).copied().map(Instant)
+    }
+
+    pub(super) fn happenings_after(&self, moment: Moment) -> &[Happening] {
+        &self.happenings[self.happenings.partition_point(|happening| happening.moment <= moment)..]
     }
 
     /// When the cluster has settled: a glance into the first gap in the news, from `us` on, that exceeds `quiet_us`.

@@ -28,10 +28,23 @@ impl Demand {
             seconds,
         }
     }
+
+    fn speed(&self) -> f64 {
+        self.to_us.saturating_sub(self.from_us) as f64 / self.seconds
+    }
+
+    /// Slows down around a time at which the picture may stand still, so that it neither stops nor starts with a jolt.
+    pub(super) fn brake(at_us: u64, glance_us: u64) -> Demand {
+        Demand {
+            from_us: at_us.saturating_sub(glance_us.div_ceil(200)),
+            to_us: at_us + glance_us.div_ceil(200),
+            seconds: 2.0 * TICK_SECONDS,
+        }
+    }
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Pace {
+pub(super) struct Pace {
     /// The cluster time at each tick. The last tick can pass the end of the plan.
     times_us: Vec<f64>,
 }
@@ -46,10 +59,14 @@ struct Stretch {
 
 impl Pace {
     /// The demands must cover the whole time. `speed` is the speed at which playback arrives, if it is under way.
-    pub(super) fn new(demands: &[Demand], from_us: u64, to_us: u64, mut speed: Option<f64>) -> Pace {
+    pub(super) fn new(demands: &[Demand], from_us: u64, to_us: u64, speed: Option<f64>) -> Pace {
+        Pace::of_stretches(stretches(demands, &[], &[]), from_us, to_us, speed)
+    }
+
+    fn of_stretches(stretches: Vec<Stretch>, from_us: u64, to_us: u64, mut speed: Option<f64>) -> Pace {
         let mut us = from_us as f64;
         let mut times_us = vec![us];
-        for stretch in stretches(demands) {
+        for stretch in stretches {
             while us < stretch.to_us.min(to_us as f64) && times_us.len() < TICKS_MAX {
                 let braking = stretch.exit_speed + (stretch.to_us - us) / EASE_SECONDS;
                 let wanted = stretch.limit.min(braking);
@@ -66,25 +83,51 @@ impl Pace {
         Pace { times_us }
     }
 
-    /// The same film, played evenly faster if it is longer than `seconds`.
-    pub(super) fn shortened_to(self, seconds: f64) -> Pace {
-        let ticks = (seconds / TICK_SECONDS) as u64;
-        if self.real_us() <= ticks * TICK_US {
-            return self;
+    /// Like [`Pace::new`], but plays each of the `limits` evenly faster if it would take longer than its seconds.
+    /// That does not apply to the `brakes`.
+    pub(super) fn within(demands: &[Demand], brakes: &[Demand], from_us: u64, to_us: u64, limits: &[Demand]) -> Pace {
+        /// Changes of speed take time too, so a speedup achieves less than its factor and has to be corrected.
+        const ROUNDS: usize = 4;
+        let mut speedups: Vec<(Demand, f64)> = limits.iter().map(|&limit| (limit, 1.0)).collect();
+        let mut pace = Pace::of_stretches(stretches(demands, &speedups, brakes), from_us, to_us, None);
+        for _ in 0..ROUNDS {
+            let mut is_too_long = false;
+            for (limit, speedup) in &mut speedups {
+                let seconds = (pace.real_us_at(limit.to_us) - pace.real_us_at(limit.from_us)) as f64 / 1e6;
+                if seconds > 1.05 * limit.seconds {
+                    *speedup *= (seconds / limit.seconds).powf(1.25);
+                    is_too_long = true;
+                }
+            }
+            if !is_too_long {
+                break;
+            }
+            pace = Pace::of_stretches(stretches(demands, &speedups, brakes), from_us, to_us, None);
         }
-        let times_us = (0..=ticks)
-            .map(|tick| self.exact_us(self.real_us() * tick / ticks))
-            .collect();
-        Pace { times_us }
+        pace
     }
 
     /// How long the plan plays.
-    pub(crate) fn real_us(&self) -> u64 {
+    pub(super) fn real_us(&self) -> u64 {
         self.times_us.len().saturating_sub(1) as u64 * TICK_US
     }
 
-    pub(crate) fn cluster_us(&self, real_us: u64) -> u64 {
+    pub(super) fn cluster_us(&self, real_us: u64) -> u64 {
         self.exact_us(real_us) as u64
+    }
+
+    /// When the plan reaches a cluster time, or else its end.
+    pub(super) fn real_us_at(&self, cluster_us: u64) -> u64 {
+        let us = cluster_us as f64;
+        let tick = self.times_us.partition_point(|&time| time < us);
+        match (tick.checked_sub(1), self.times_us.get(tick)) {
+            (Some(previous), Some(after)) => {
+                let before = self.times_us[previous];
+                previous as u64 * TICK_US + ((us - before) / (after - before) * TICK_US as f64).ceil() as u64
+            }
+            (Some(_), None) => self.real_us(),
+            (None, _) => 0,
+        }
     }
 
     /// `None` if the plan is empty.
@@ -101,12 +144,14 @@ impl Pace {
     }
 }
 
-/// Cuts time at both ends of every demand, and gives each piece the lowest limit that applies to it.
-fn stretches(demands: &[Demand]) -> Vec<Stretch> {
-    let mut cuts: Vec<u64> = demands
+/// Cuts time at both ends of every demand, and gives each piece the lowest limit that applies to it. Each of the
+/// `speedups` multiplies the limits of the `demands` in its time.
+fn stretches(demands: &[Demand], speedups: &[(Demand, f64)], brakes: &[Demand]) -> Vec<Stretch> {
+    let all = demands
         .iter()
-        .flat_map(|demand| [demand.from_us, demand.to_us])
-        .collect();
+        .chain(speedups.iter().map(|(time, _)| time))
+        .chain(brakes);
+    let mut cuts: Vec<u64> = all.flat_map(|demand| [demand.from_us, demand.to_us]).collect();
     cuts.sort_unstable();
     cuts.dedup();
     let unlimited = |&us: &u64| Stretch {
@@ -117,11 +162,22 @@ fn stretches(demands: &[Demand]) -> Vec<Stretch> {
     let mut stretches: Vec<Stretch> = cuts.iter().map(unlimited).collect();
 
     let first_after = |us: u64| cuts.partition_point(|&cut| cut <= us);
-    for demand in demands.iter().filter(|demand| demand.from_us < demand.to_us) {
-        let limit = (demand.to_us - demand.from_us) as f64 / demand.seconds;
-        for stretch in &mut stretches[first_after(demand.from_us)..first_after(demand.to_us)] {
-            stretch.limit = stretch.limit.min(limit);
+    let mut change_limits = |time: &Demand, change: &dyn Fn(f64) -> f64| {
+        for stretch in stretches[..first_after(time.to_us)]
+            .iter_mut()
+            .skip(first_after(time.from_us))
+        {
+            stretch.limit = change(stretch.limit);
         }
+    };
+    for demand in demands {
+        change_limits(demand, &|limit| limit.min(demand.speed()));
+    }
+    for (time, speedup) in speedups {
+        change_limits(time, &|limit| limit * speedup);
+    }
+    for brake in brakes {
+        change_limits(brake, &|limit| limit.min(brake.speed()));
     }
 
     for nth in (1..stretches.len()).rev() {

@@ -1,14 +1,16 @@
-//! Finds the cues ahead of the cursor in a simulated cluster, by playing a copy.
+//! Finds the cues and the happenings ahead of the cursor in a simulated cluster, by playing a copy.
 
 use std::collections::BTreeMap;
 
-use playground_model::MessageKind;
+use playground_model::{Actor, MessageKind, Role};
+use playground_view::explain::happening::Happening;
 use playground_view::explain::story::{Narrator, StoryLine};
-use playground_view::{confirms_nothing, kind_of};
+use playground_view::{confirms_nothing, kind_of, role};
 use raft_core::{NodeId, Reason, Seq};
-use raft_sim::{Event, EventKind, InFlight, MessageId, Timeline};
+use raft_sim::{Client, Event, EventKind, InFlight, MessageId, Packet, Timeline, World};
 
 use super::cue::{Cue, Footage, Sight};
+use super::flights::Flight;
 
 pub(crate) const GLANCE_US: u64 = 12_000;
 /// The time between two heartbeats of a quiet cluster. The default cluster is then 25 times slower than real time.
@@ -18,10 +20,28 @@ const TIMEOUTS_AHEAD: u64 = 3;
 /// The most simulation steps to search with a stop, and without one. The latter must fit between two frames.
 pub(crate) const STEPS_MAX: u64 = 20_000;
 pub(crate) const OPEN_ENDED_STEPS_MAX: u64 = 600;
+/// Without a leader, the search must get past the clients' retries to the election, or the wait cannot be shortened.
+const LEADERLESS_STEPS_MAX: u64 = 5_000;
 
-/// The cues up to `until_us`, or for the next few election timeouts. They include the messages that are under way, and
-/// those lines in `told` that are about this very moment.
-pub(crate) fn look_ahead(timeline: &Timeline, told: &[StoryLine], until_us: Option<u64>) -> Footage {
+/// What the user has just done, at the cursor. Playback has yet to show it.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct UserActions {
+    cues: Vec<Cue>,
+    happenings: Vec<Happening>,
+}
+
+impl UserActions {
+    /// Adds the step that has just been taken, and lets the narrator see it.
+    pub(crate) fn add_step(&mut self, timeline: &Timeline, narrator: &mut Narrator) {
+        self.happenings.extend(narrator.happening(timeline));
+        narrator.update(timeline);
+        self.cues
+            .extend(narrator.lines_of_step(timeline.world().steps()).map(cue_of));
+    }
+}
+
+/// The footage up to `until_us`, or for the next few election timeouts. It includes the messages that are under way.
+pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Option<u64>) -> Footage {
     let world = timeline.world();
     let now_us = world.now().0;
     let settings = world.settings();
@@ -33,27 +53,27 @@ pub(crate) fn look_ahead(timeline: &Timeline, told: &[StoryLine], until_us: Opti
         ),
     };
 
-    let mut scout = Scout::default();
-    let just_told = told
-        .iter()
-        .rev()
-        .map(|line| &line.story)
-        .take_while(|line| line.at_us == now_us);
-    scout
-        .cues
-        .extend(just_told.map(|line| Cue::event(now_us, line.kind, line.who)));
+    let mut scout = Scout {
+        cues: actions.cues,
+        ..Scout::default()
+    };
     for packet in world.in_flight() {
         scout.add_message(timeline, packet, kind_of(packet) == MessageKind::Heartbeat);
     }
 
+    let mut happenings = actions.happenings;
+    let mut step_times_us = Vec::new();
     let mut copy = timeline.fork();
     let mut narrator = Narrator::new(&copy);
     while copy.next_step_at().is_some_and(|at| at.0 <= end_us) {
-        if copy.world().steps() == world.steps() + steps_max {
+        let steps = copy.world().steps() - world.steps();
+        if steps >= steps_max && (steps >= LEADERLESS_STEPS_MAX || !awaits_election(copy.world())) {
             end_us = copy.world().now().0;
             break;
         }
         copy.step_forward();
+        step_times_us.push(copy.world().now().0);
+        happenings.extend(narrator.happening(&copy));
         narrator.update(&copy);
         scout.add_step(&copy, &narrator);
     }
@@ -71,6 +91,10 @@ pub(crate) fn look_ahead(timeline: &Timeline, told: &[StoryLine], until_us: Opti
     scout.cues.sort_by_key(|cue| cue.from_us);
     Footage {
         cues: scout.cues,
+        happenings,
+        flights: scout.flights.into_values().collect(),
+        from: timeline.moment(),
+        step_times_us,
         end_us,
         glance_us: GLANCE_US,
         calm_speed: settings.heartbeat_interval_us as f64 / BEAT_SECONDS,
@@ -82,6 +106,7 @@ struct Scout {
     cues: Vec<Cue>,
     /// The index of each message's cue.
     messages: BTreeMap<MessageId, usize>,
+    flights: BTreeMap<MessageId, Flight>,
     /// When each disk write began.
     writes: BTreeMap<(Option<NodeId>, Seq), u64>,
 }
@@ -94,17 +119,19 @@ impl Scout {
         let events = timeline.events();
         let events = &events[events.partition_point(|event| event.step < world.steps())..];
 
-        // A loss is seen on the message itself, and a cut link repeats it at every heartbeat.
+        // A loss is seen on the message itself, and a cut link repeats it at every heartbeat. So it is with retries.
         let lines = narrator.lines_of_step(world.steps());
-        let lines = lines.filter(|line| !matches!(line.event.kind, EventKind::Lost { .. }));
+        let lines =
+            lines.filter(|line| !matches!(line.event.kind, EventKind::Lost { .. }) && !is_about_retry(&line.event));
         let count_before = self.cues.len();
-        self.cues
-            .extend(lines.map(|line| Cue::event(now_us, line.story.kind, line.story.who)));
+        self.cues.extend(lines.map(cue_of));
         let is_told = self.cues.len() > count_before;
 
         for event in events {
             match event.kind {
-                EventKind::Delivered { message, .. } if is_told => self.mark_as_news(message),
+                EventKind::Delivered { message, .. } | EventKind::RequestDelivered { message, .. } if is_told => {
+                    self.mark_as_news(message);
+                }
                 EventKind::WriteIssued { seq, .. } => {
                     self.writes.insert((event.server, seq), now_us);
                 }
@@ -121,11 +148,18 @@ impl Scout {
             }
         }
 
-        let is_retry = events.iter().any(is_retry_timer);
+        let is_retry = events
+            .iter()
+            .any(|event| is_retry_timer(event) || continues_retries(event, timeline));
         for packet in world.in_flight() {
             match self.messages.get(&packet.id) {
                 // A command can delay or drop a message on its way.
-                Some(&index) => self.cues[index].to_us = packet.ends_at().0,
+                Some(&index) => {
+                    self.cues[index].to_us = packet.ends_at().0;
+                    self.flights
+                        .entry(packet.id)
+                        .and_modify(|flight| flight.to_us = packet.ends_at().0);
+                }
                 None => self.add_message(timeline, packet, is_retry),
             }
         }
@@ -140,6 +174,7 @@ impl Scout {
     }
 
     fn add_message(&mut self, timeline: &Timeline, packet: &InFlight, is_retry: bool) {
+        self.flights.insert(packet.id, flight_of(timeline, packet));
         self.messages.insert(packet.id, self.cues.len());
         self.cues.push(Cue {
             from_us: packet.sent_at.0,
@@ -151,6 +186,71 @@ impl Scout {
             },
         });
     }
+}
+
+fn awaits_election(world: &World) -> bool {
+    let mut roles = world.servers().iter().map(role);
+    roles.all(|role| matches!(role, Role::Follower | Role::Crashed))
+}
+
+fn flight_of(timeline: &Timeline, packet: &InFlight) -> Flight {
+    let (sender, receiver) = match &packet.packet {
+        Packet::Raft(message) => (Actor::Server(message.from.0), Actor::Server(message.to.0)),
+        Packet::Request(request) => (Actor::Client(request.client.0), Actor::Server(request.to.0)),
+        Packet::Reply(reply) => (Actor::Server(reply.from.0), Actor::Client(reply.client.0)),
+    };
+    let sends_it = |event: &&Event| match event.kind {
+        EventKind::Sent { message, .. } | EventKind::Asked { message, .. } | EventKind::Answered { message, .. } => {
+            message == packet.id
+        }
+        _ => false,
+    };
+    let events = timeline.events();
+    let mut recent = events.iter().rev().take_while(|event| event.at >= packet.sent_at);
+    let decision = recent.find(sends_it).map(|sending| {
+        let reason = sending
+            .reason
+            .and_then(|id| events.binary_search_by_key(&id, |event| event.id).ok());
+        reason.map_or(sending, |index| &events[index])
+    });
+    Flight {
+        id: packet.id.0,
+        kind: kind_of(packet),
+        sender,
+        receiver,
+        from_us: packet.sent_at.0,
+        to_us: packet.ends_at().0,
+        is_lost: packet.lost,
+        decided_at_step: decision.map(|event| event.step),
+    }
+}
+
+fn cue_of(StoryLine { story, .. }: &StoryLine) -> Cue {
+    Cue::event(story.at_us, story.kind, story.who)
+}
+
+/// Whether a client's request has come to nothing, or the client tries again.
+fn is_about_retry(event: &Event) -> bool {
+    matches!(
+        event.kind,
+        EventKind::RequestLost { .. }
+            | EventKind::Answered { result: Err(_), .. }
+            | EventKind::TurnedAway { .. }
+            | EventKind::ClientTimedOut { .. }
+    )
+}
+
+/// Whether an event sends a request again, or refuses one that has been sent before.
+fn continues_retries(event: &Event, timeline: &Timeline) -> bool {
+    let (EventKind::Asked { client, .. }
+    | EventKind::Answered {
+        client, result: Err(_), ..
+    }) = event.kind
+    else {
+        return false;
+    };
+    let call = timeline.world().client(client).and_then(Client::call);
+    call.is_some_and(|call| call.tries > 1)
 }
 
 fn is_retry_timer(event: &Event) -> bool {

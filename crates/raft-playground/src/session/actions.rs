@@ -30,6 +30,7 @@ impl Session {
     pub fn update(&mut self, action: Action) {
         self.begin_action(&action);
         let leader_before = self.world().leader();
+        let changes_cluster = action.changes_cluster();
         self.dispatch(action);
         self.in_example(ActiveExample::follow_cursor);
         self.questions.close_if_outdated(&self.bench);
@@ -37,7 +38,10 @@ impl Session {
         if !self.example.open().is_some_and(ActiveExample::has_task) {
             self.questions.ask_about_commands(leader_before, &mut self.bench);
         }
-        self.bench.playhead.update_subtitle(0, self.watched_layers);
+        // The action's line is in the very next scene.
+        if changes_cluster && self.is_playing() {
+            self.plan();
+        }
         self.bench.scenes.invalidate_all();
     }
 

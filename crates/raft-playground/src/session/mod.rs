@@ -63,7 +63,7 @@ pub use example::{Solution, TOUR_STEPS, check_solution};
 pub use home::Home;
 pub use link_replay::{LinkReplay, Replay};
 pub use options::{OPTIONS, parse_election_timeout, parse_nodes, parse_seed, parse_writes, read_options};
-pub use player::{Player, Position};
+pub use player::Player;
 pub use raft_scenario::Phrase;
 pub use sharing::link_problem;
 pub use speed::{
@@ -73,10 +73,12 @@ pub use speed::{
 pub use stop_condition::Wait;
 pub use workbench::ReplacedCluster;
 
+pub use crate::director::Position;
 pub use playground_model::Action;
 
 use playground_model::figure::Lights;
 use playground_model::{Layers, MessageKind};
+use playground_text::Locale;
 use playground_view::{latest_kinds, lights};
 
 use example::ExampleState;
@@ -98,6 +100,8 @@ pub struct Session {
     shows_sequence: bool,
     /// What the reader can see. Nothing else takes time or is narrated.
     watched_layers: Layers,
+    /// The language of the lines, which decides how long they take to read.
+    locale: Locale,
 }
 
 /// What the page shows about the last action, until the next one.
@@ -155,6 +159,7 @@ impl Session {
             feedback: Feedback::None,
             shows_sequence: false,
             watched_layers: Layers::DEFAULT,
+            locale: Locale::default(),
         }
     }
 

@@ -29,7 +29,8 @@ impl Session {
         holds.map_err(|error| problem(condition, &error))
     }
 
-    /// Makes playback pause as soon as a goal is met, and keep going through any violation until then.
+    /// Makes playback pause as soon as a goal is met, and keep going through any violation until then. If the goal is
+    /// near, the way there is told as a story, which begins with the instructions that have just been carried out.
     /// Fails if the text is not a valid goal.
     pub fn stop_when<'a>(&mut self, goal: impl Into<Phrase<'a>>) -> Result<(), Text> {
         let goal = goal.into();
@@ -40,6 +41,10 @@ impl Session {
             self.now_us() + EXPECT_US_MAX,
         );
         self.stop_condition = StopCondition::Goal(Box::new(judge), expected);
+        if expected.is_some() && self.bench.playhead.playback.is_paced() {
+            self.bench.playhead.rewind_unreported_commands();
+            self.bench.scenes.invalidate_all();
+        }
         Ok(())
     }
 

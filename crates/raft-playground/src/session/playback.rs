@@ -6,7 +6,7 @@
 use playground_model::Action;
 
 use super::speed::{self, PACED_MILLI, SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX};
-use crate::director::{Director, Subtitle};
+use crate::director::{Director, Position};
 
 /// The most real time that one frame can catch up on. A longer gap means that the page was hidden or too slow.
 const CATCH_UP_US_MAX: u64 = 250_000;
@@ -19,7 +19,6 @@ pub(crate) struct Playback {
     slowdown_milli_min: u64,
     is_paced: bool,
     pub(crate) director: Director,
-    pub(crate) subtitle: Subtitle,
     /// Real time left over that does not yet add up to a simulated microsecond, in thousandths of a microsecond.
     remainder_milli: u64,
 }
@@ -40,7 +39,6 @@ impl Playback {
             slowdown_milli: SLOWDOWN_MILLI_DEFAULT,
             is_paced: true,
             director: Director::default(),
-            subtitle: Subtitle::default(),
             slowdown_milli_min,
             remainder_milli: 0,
         }
@@ -85,6 +83,11 @@ impl Playback {
         self.is_paced
     }
 
+    /// The cluster time per second, unless the director sets it.
+    pub(crate) fn constant_speed(&self) -> Option<f64> {
+        (!self.is_paced).then(|| 1e9 / self.slowdown_milli as f64)
+    }
+
     /// Carries out one of the actions about the speed.
     pub(crate) fn change_speed(&mut self, action: &Action) {
         match *action {
@@ -108,18 +111,18 @@ impl Playback {
             self.slowdown_milli_min..=SLOWDOWN_MILLI_MAX
         };
         self.slowdown_milli = milli.clamp(*range.start(), *range.end());
-        self.is_paced = is_paced;
-        if !is_paced {
+        if is_paced != self.is_paced {
             self.director = Director::default();
         }
+        self.is_paced = is_paced;
         self.remainder_milli = 0;
     }
 
-    /// The cluster time to play to after a frame. If playback is paced, the director must have been prepared.
+    /// The position to play to after a frame. If playback is paced, the director must have been prepared.
     ///
     /// The remainder carries over to the next frame, so the total does not depend on the frame rate: at a slowdown of
     /// 25,000, 16,667 µs become 666 µs, and 17 µs are left over.
-    pub(crate) fn advance(&mut self, now_us: u64, elapsed_us: u64) -> u64 {
+    pub(crate) fn advance(&mut self, now_us: u64, elapsed_us: u64) -> Position {
         let elapsed_us = elapsed_us.min(CATCH_UP_US_MAX);
         if self.is_paced {
             return self
@@ -128,13 +131,14 @@ impl Playback {
         }
         let due_milli = self.remainder_milli + elapsed_us * 1_000;
         self.remainder_milli = due_milli % self.slowdown_milli;
-        now_us + due_milli / self.slowdown_milli
+        let to_us = now_us + due_milli / self.slowdown_milli;
+        self.director.follow(to_us);
+        Position::at(to_us)
     }
 
-    /// Begins afresh after the event with this ID, because the cursor has jumped or the history has changed.
-    pub(crate) fn cut(&mut self, last_event: u64) {
+    /// Begins afresh, because the cursor has jumped or the history has changed.
+    pub(crate) fn cut(&mut self) {
         self.remainder_milli = 0;
         self.director = Director::default();
-        self.subtitle = Subtitle::after(last_event);
     }
 }

@@ -4,29 +4,17 @@ use std::rc::Rc;
 
 use playground_model::sequence::{Plot, Sequence};
 use playground_model::{Action, Layers, Scene};
-use playground_text::Text;
+use playground_text::{Locale, Text};
 use playground_view::sequence::SequenceView;
 use raft_core::Instant;
 
 use super::example::ActiveExample;
 use super::{Moment, Notice, Session};
-use crate::director::{Footage, scout};
+use crate::director::scout::{self, UserActions};
+use crate::director::{Footage, Position};
 
 /// Up to this distance, playing forward is faster than starting from a checkpoint.
 const SMALL_MOVE_US: u64 = 1_000_000;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Position {
-    pub us: u64,
-    /// Several steps can have the same time. Without a step, the position is after all of them.
-    pub step: Option<u64>,
-}
-
-impl Position {
-    pub fn at(us: u64) -> Position {
-        Position { us, step: None }
-    }
-}
 
 /// A history with a cursor in it.
 pub trait Player {
@@ -72,8 +60,8 @@ pub trait Player {
     /// What there is to see from the cursor up to a time.
     fn look_ahead(&self, until_us: u64) -> Footage;
 
-    /// Sets what the reader can see, so that hidden messages take no time.
-    fn watch(&mut self, layers: Layers);
+    /// Sets what the reader can see and read, so that hidden messages take no time, and each line gets enough.
+    fn watch(&mut self, layers: Layers, locale: Locale);
 
     /// The code of the history at the cursor, if it is a recording.
     fn recording_code(&self) -> Option<String> {
@@ -152,11 +140,12 @@ impl Player for Session {
     }
 
     fn look_ahead(&self, until_us: u64) -> Footage {
-        scout::look_ahead(self.timeline(), &[], Some(until_us))
+        scout::look_ahead(self.timeline(), UserActions::default(), Some(until_us))
     }
 
-    fn watch(&mut self, layers: Layers) {
+    fn watch(&mut self, layers: Layers, locale: Locale) {
         self.watched_layers = layers;
+        self.locale = locale;
     }
 
     fn recording_code(&self) -> Option<String> {

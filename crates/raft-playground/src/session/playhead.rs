@@ -15,7 +15,8 @@
 //! | `skip_to` | a moment | seeks first, then replays what the story lacks |
 //! | `seek_to` | the slider's time | within the history, leaves the story outdated until `complete_story` |
 
-use playground_model::{Layers, Story};
+use playground_model::Layers;
+use playground_model::example::Outline;
 use playground_text::Text;
 use playground_view::explain::story::{Narrator, STORY_US};
 use raft_core::Instant;
@@ -24,7 +25,8 @@ use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Timeline, Wor
 use super::announcer::{Announcer, LastAction, Notice};
 use super::playback::Playback;
 use super::speed::SLOWDOWN_MILLI_MIN;
-use crate::director::{Brief, scout};
+use crate::director::scout::{self, UserActions};
+use crate::director::{Brief, Director, Position};
 
 /// A new cluster starts this long before its first election timeout.
 const LEAD_IN_US: u64 = 20_000;
@@ -41,6 +43,10 @@ pub(crate) struct Playhead {
     narrator: Narrator,
     /// Whether the story may be incomplete at the cursor; see [`Playhead::complete_story`].
     is_story_outdated: bool,
+    /// The commands that have been recorded since the last frame or jump.
+    user_actions: UserActions,
+    /// The moment before those commands, until the page has taken its notices.
+    unreported_from: Option<Moment>,
     pub(crate) playback: Playback,
     pub(crate) announcer: Announcer,
 }
@@ -53,6 +59,8 @@ impl Playhead {
         let mut playhead = Playhead {
             narrator: Narrator::new(&timeline),
             is_story_outdated: false,
+            user_actions: UserActions::default(),
+            unreported_from: None,
             playback: Playback::new(SLOWDOWN_MILLI_MIN),
             announcer: Announcer::new(timeline.world()),
             timeline,
@@ -107,6 +115,7 @@ impl Playhead {
         if self.is_story_outdated {
             return Vec::new();
         }
+        self.unreported_from = None;
         self.announcer.take_notices(&self.timeline, &self.narrator)
     }
 
@@ -134,51 +143,38 @@ impl Playhead {
         self.playback.pause();
     }
 
-    /// The cluster time to play to after a frame.
-    pub(crate) fn frame_end_us(&mut self, elapsed_us: u64, brief: Brief) -> u64 {
+    /// Lets the director plan from the cursor on, unless its film still applies.
+    pub(crate) fn plan(&mut self, brief: Brief, outline: &Outline) {
         let now_us = self.now_us();
-        if self.playback.is_paced() {
-            let untold = self
-                .narrator
-                .lines_between(self.playback.subtitle.since_event, self.world().events());
-            let look_ahead = |until_us| scout::look_ahead(&self.timeline, untold, until_us);
-            self.playback.director.prepare(now_us, brief, look_ahead);
+        let look_ahead = |until_us| scout::look_ahead(&self.timeline, self.user_actions.clone(), until_us);
+        self.playback.director.prepare(now_us, brief, outline, look_ahead);
+    }
+
+    /// The position to play to after a frame.
+    pub(crate) fn frame_end(&mut self, elapsed_us: u64) -> Position {
+        self.user_actions = UserActions::default();
+        self.unreported_from = None;
+        self.playback.advance(self.now_us(), elapsed_us)
+    }
+
+    /// Goes back to before the commands that the page has not seen yet, so that a story can show them one by one.
+    pub(crate) fn rewind_unreported_commands(&mut self) {
+        if let Some(moment) = self.unreported_from {
+            self.jump_within_history(moment);
         }
-        self.playback.advance(now_us, elapsed_us)
     }
 
-    /// The next moment up to `until_us` at which a server is down, but restarts before any time has passed.
-    pub(crate) fn next_instant_restart(&self, until_us: u64) -> Option<Moment> {
-        let commands = &self.timeline.recording().commands;
-        let ahead = &commands[commands.partition_point(|(moment, _)| moment.step < self.world().steps())..];
-        let due = || ahead.iter().take_while(|(moment, _)| moment.at.0 <= until_us);
-        due().find_map(|(moment, command)| {
-            let Command::Restart { server } = *command else {
-                return None;
-            };
-            let mut just_before = due().filter(|(earlier, _)| earlier.at == moment.at && earlier < moment);
-            just_before
-                .any(|(_, command)| *command == Command::Crash { server })
-                .then_some(*moment)
-        })
-    }
-
-    /// A minor event is told only while it is on screen, and only if that delays no important one.
-    pub(crate) fn update_subtitle(&mut self, elapsed_us: u64, layers: Layers) {
-        let world = self.timeline.world();
-        let Playback { director, subtitle, .. } = &mut self.playback;
-        let is_fresh = |line: &Story| world.now().0 <= line.at_us + scout::GLANCE_US * 3 / 2;
-        let is_worth_telling = |line: &Story| {
-            layers.shows_actor(line.who)
-                && !director.is_stop_near()
-                && (line.kind.is_news() || (is_fresh(line) && !director.is_news_near()))
-        };
-        subtitle.follow(elapsed_us, self.narrator.latest(world.events()), is_worth_telling);
-    }
-
-    /// Makes the pace and the subtitle begin afresh at the cursor.
+    /// Makes the film begin afresh at the cursor.
     pub(crate) fn cut(&mut self) {
-        self.playback.cut(self.timeline.world().events());
+        self.playback.cut();
+        self.drop_film();
+    }
+
+    /// Forgets what was to be shown and said, but leaves the clock alone.
+    pub(crate) fn drop_film(&mut self) {
+        self.playback.director = Director::default();
+        self.user_actions = UserActions::default();
+        self.unreported_from = None;
     }
 
     pub(crate) fn step(&mut self) {
@@ -339,9 +335,10 @@ impl Playhead {
     /// Records a command at the cursor. In the past, this begins a new branch.
     pub(crate) fn record(&mut self, command: Command) {
         self.narrator.forget_future(&self.timeline);
-        self.cut();
+        self.playback.cut();
+        self.unreported_from.get_or_insert(self.timeline.moment());
         self.timeline.record(command);
-        self.narrator.update(&self.timeline);
+        self.user_actions.add_step(&self.timeline, &mut self.narrator);
     }
 
     pub(crate) fn forget_commands_to_come(&mut self) {
@@ -351,7 +348,7 @@ impl Playhead {
     /// Shows another timeline and restarts the story at its cursor. Returns the old timeline.
     pub(crate) fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
         self.narrator = Narrator::new(&timeline);
-        self.playback.cut(timeline.world().events());
+        self.cut();
         std::mem::replace(&mut self.timeline, timeline)
     }
 

@@ -1,13 +1,17 @@
 //! Advances playback by one animation frame: briefs the director, and decides where playback must pause.
 
-use playground_text::Text;
-use playground_view::headline;
+use playground_model::Subtitle;
+use playground_model::example::Outline;
 use raft_sim::{Instant, Moment};
 
 use super::example::{ActiveExample, PuzzleAttempt};
 use super::workbench::OnViolation;
 use super::{Action, Session};
 use crate::director::Brief;
+
+/// At a higher constant speed, in cluster time per second, free play gets no lines. Nobody could read them, and looking
+/// ahead would take much of each frame.
+const NARRATED_SPEED_MAX: f64 = 200_000.0;
 
 impl Session {
     /// Advances a playing session by `elapsed_us` of real time, the time since the last frame.
@@ -22,10 +26,7 @@ impl Session {
         let subtitle_before = self.subtitle();
         let steps_before = self.world().steps();
         let span_us_before = self.bench.playhead.span_us();
-        let is_resting = self.bench.playhead.playback.director.rest(elapsed_us);
-        if !is_resting {
-            self.play_frame(elapsed_us);
-        }
+        self.play_frame(elapsed_us);
 
         // The cluster may now meet an example's goals, or have the leader that a click in the checklist for new users
         // has been waiting for.
@@ -34,7 +35,6 @@ impl Session {
             self.update(Action::TakeFirstStep(step));
         }
 
-        self.update_subtitle(elapsed_us);
         let has_changed = self.world().steps() != steps_before
             || self.bench.playhead.span_us() != span_us_before
             || self.subtitle() != subtitle_before;
@@ -43,20 +43,14 @@ impl Session {
 
     /// Converts the real time to simulated time, and plays that far unless something pauses playback on the way.
     fn play_frame(&mut self, elapsed_us: u64) {
-        let to_us = self.bench.playhead.frame_end_us(elapsed_us, self.brief());
-        // No speed is slow enough to show a crash that is over at once, so playback rests there.
-        if let Some(restart) = self.bench.playhead.next_instant_restart(to_us)
-            && self.on_violation() == OnViolation::Continue
-            && self.bench.playhead.playback.director.begin_rest()
-        {
-            if !self.pause_at_stop_before(restart) {
-                self.bench.playhead.play_to_moment(restart);
-            }
-        } else if !self.pause_at_stop_before(Moment {
-            step: u64::MAX,
-            at: Instant(to_us),
-        }) {
-            self.bench.play_to(to_us, self.on_violation());
+        self.plan();
+        let to = self.bench.playhead.frame_end(elapsed_us);
+        let limit = Moment {
+            step: to.step.unwrap_or(u64::MAX),
+            at: Instant(to.us),
+        };
+        if !self.pause_at_stop_before(limit) {
+            self.bench.play_to(to, self.on_violation());
         }
     }
 
@@ -65,25 +59,36 @@ impl Session {
         self.in_example(ActiveExample::play);
     }
 
+    pub(super) fn plan(&mut self) {
+        let brief = self.brief();
+        if brief.stop.is_none() && brief.constant_speed.is_some_and(|speed| speed > NARRATED_SPEED_MAX) {
+            return self.bench.playhead.drop_film();
+        }
+        let no_outline = Outline::default();
+        let outline = self.example.open().and_then(ActiveExample::outline_of_run);
+        self.bench.playhead.plan(brief, outline.unwrap_or(&no_outline));
+    }
+
     /// Tells the director what the reader sees, and where playback is heading.
     fn brief(&self) -> Brief {
         let now = self.timeline().moment();
         let attempt = self.example.attempt();
-        let stops = [
-            self.run_target(),
-            self.stop_condition.expected(),
+        // A story goes on at its stop until the last line has been read.
+        let story_stops = [self.run_target(), self.stop_condition.expected()];
+        let story_stop = story_stops.into_iter().flatten().filter(|&stop| stop >= now).min();
+        let other_stops = [
             self.questions.next_stop(now),
             attempt.and_then(|attempt| attempt.solved_at(now)),
         ];
+        let other_stops = other_stops.into_iter().flatten().filter(|&stop| stop > now);
+        let stop = other_stops.chain(story_stop).min();
         Brief {
             layers: self.watched_layers,
-            stop_us: stops
-                .into_iter()
-                .flatten()
-                .filter(|&stop| stop > now)
-                .map(|stop| stop.at.0)
-                .min(),
+            locale: self.locale,
+            stop,
+            is_story: stop.is_some() && stop == story_stop,
             thinking_speed: attempt.map(PuzzleAttempt::thinking_speed),
+            constant_speed: self.bench.playhead.playback.constant_speed(),
         }
     }
 
@@ -94,31 +99,20 @@ impl Session {
 
     pub(super) fn skip_to_stop(&mut self) {
         if let Some(target) = self.run_target() {
+            self.bench.playhead.cut();
             self.pause_at_stop_before(target);
         }
     }
 
-    /// Between an example's captions, a line stays until the next one. Elsewhere, it gives way to the headline.
-    pub(super) fn subtitle(&self) -> Option<Text> {
-        let subtitle = &self.bench.playhead.playback.subtitle;
-        let is_guided = || {
+    /// The film's line. It stays if the reader pauses between two of an example's captions.
+    pub(super) fn subtitle(&self) -> Option<Subtitle> {
+        let is_between_stops = || {
             self.example
                 .open()
-                .is_some_and(|open| open.has_next_stop(self.timeline()))
+                .is_some_and(|open| open.is_between_stops(self.timeline()))
         };
-        let text = subtitle.text()?;
-        ((self.is_playing() && !subtitle.is_stale()) || is_guided()).then(|| text.clone())
-    }
-
-    fn update_subtitle(&mut self, elapsed_us: u64) {
-        self.bench.playhead.update_subtitle(elapsed_us, self.watched_layers);
-        // If a step begins with a wait, say how things stand.
-        let playback = &self.bench.playhead.playback;
-        let has_time = || !playback.director.is_news_near() && !playback.director.is_stop_near();
-        if playback.subtitle.text().is_none() && self.run_target().is_some() && has_time() {
-            let text = headline(&self.scene(), self.watched_layers).main;
-            self.bench.playhead.playback.subtitle.show(text);
-        }
+        let subtitle = self.bench.playhead.playback.director.subtitle()?;
+        (self.is_playing() || is_between_stops()).then_some(subtitle)
     }
 
     /// Whether a violated guarantee pauses playback. It does not while an example runs to its next caption or the
@@ -146,11 +140,12 @@ impl Session {
             .open_mut()
             .and_then(|open| open.goals_met_before(timeline.recording(), us));
         let question = self.questions.next_stop(timeline.moment());
+        let withheld = self.bench.playhead.playback.director.withheld_stop();
         let stops = [caption, page_goal, example_goal, question];
         let Some(stop) = stops
             .into_iter()
             .flatten()
-            .filter(|stop| stop.at.0 <= us && stop.step <= limit.step)
+            .filter(|stop| stop.at.0 <= us && stop.step <= limit.step && Some(*stop) != withheld)
             .min()
         else {
             return false;

@@ -32,6 +32,7 @@ use super::selection::Selected;
 use super::sequence_panel::SequencePanel;
 use super::time_view::TimeView;
 use super::undo::{Revert, UndoStack};
+use crate::director::Position;
 
 pub use replacing::ReplacedCluster;
 
@@ -155,9 +156,9 @@ impl Workbench {
         self.step(on_violation);
     }
 
-    /// Plays up to the cluster time `us`, unless a violation stops playback earlier.
-    pub(crate) fn play_to(&mut self, us: u64, on_violation: OnViolation) {
-        while self.playhead.has_step_until(Instant(us)) {
+    /// Plays up to a position, unless a violation stops playback earlier.
+    pub(crate) fn play_to(&mut self, Position { us, step }: Position, on_violation: OnViolation) {
+        while self.playhead.has_step_until(Instant(us)) && step.is_none_or(|step| self.world().steps() < step) {
             let must_stop = self.step(on_violation);
             if must_stop {
                 self.playhead.pause();

@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use playground_model::{Actor, MessageKind};
+use raft_sim::{Instant, Moment};
 use raft_trace_check::{Change, State};
 
 use super::PreparedRun;
@@ -62,6 +63,7 @@ pub(super) fn look_ahead(run: &PreparedRun, state: &State, now_us: u64, until_us
             to_us: message.ends_us(),
             sight: Sight::Message {
                 kind: message.kind,
+
                 has_news,
                 is_lost: message.lost,
             },
@@ -71,6 +73,13 @@ pub(super) fn look_ahead(run: &PreparedRun, state: &State, now_us: u64, until_us
     cues.sort_by_key(|cue| cue.from_us);
     Footage {
         cues,
+        happenings: Vec::new(),
+        flights: Vec::new(),
+        from: Moment {
+            step: 0,
+            at: Instant(now_us),
+        },
+        step_times_us: Vec::new(),
         end_us,
         glance_us: effect_us(run).div_ceil(2),
         calm_speed: run.end_us() as f64 / QUIET_SECONDS,

@@ -34,6 +34,8 @@ use crate::session::playback::Playback;
 use crate::session::{Moment, Notice, Player, Position, Recording};
 use logs::SharedLogs;
 use overview::{NoteKind, Overview};
+use playground_model::example::Outline;
+use playground_text::Locale;
 use scenes::Extent;
 
 pub use opening::Opening;
@@ -183,7 +185,7 @@ impl Viewer {
         self.state = history.state(position);
         let last = position.checked_sub(1).and_then(|event| history.events().get(event));
         self.now_us = last.map_or(0, |event| event.at_us);
-        self.playback.cut(position as u64);
+        self.playback.cut();
     }
 
     /// Pauses at `position` after a single step, which will be announced.
@@ -312,14 +314,19 @@ impl Player for Viewer {
         if self.playback.is_paced() {
             let brief = Brief {
                 layers: self.watched_layers,
-                stop_us: None,
+                locale: Locale::default(),
+                stop: None,
+                is_story: false,
                 thinking_speed: None,
+                constant_speed: None,
             };
             let look_ahead =
                 |until_us| cues::look_ahead(&self.runs[self.run_index], &self.state, self.now_us, until_us);
-            self.playback.director.prepare(self.now_us, brief, look_ahead);
+            self.playback
+                .director
+                .prepare(self.now_us, brief, &Outline::default(), look_ahead);
         }
-        let us = self.playback.advance(self.now_us, elapsed_us);
+        let Position { us, .. } = self.playback.advance(self.now_us, elapsed_us);
         self.play_to(us);
     }
 
@@ -391,7 +398,7 @@ impl Player for Viewer {
         cues::look_ahead(self.current_run(), &self.state, self.now_us, Some(until_us))
     }
 
-    fn watch(&mut self, layers: Layers) {
+    fn watch(&mut self, layers: Layers, _: Locale) {
         self.watched_layers = layers;
     }
 }

@@ -147,6 +147,7 @@ fn a_note_is_drawn_on_an_empty_seat() {
 fn a_newcomer_goes_down_with_its_zone() {
     let played = played("title: t\nzones: 1 + 2\nleader: S2\nthen: add voter S4 in zone A\n+1 s: say: Look.");
     let mut session = open(&played);
+    session.update(Action::GoToStop(0));
     session.update(Action::ToggleZone {
         zone: 0,
         fault: ZoneFault::Down,

@@ -31,7 +31,7 @@ fn the_default_is_the_last_action_and_its_consequences_even_if_they_are_still_to
 }
 
 #[test]
-fn a_scenario_with_one_caption_or_none_plays_from_its_first_command() {
+fn a_scenario_with_one_caption_or_none_plays_from_where_its_story_starts() {
     for caption in ["", "\n    say: Elected."] {
         let script = format!("title: Mine\nat 50 ms: time out S2\nwhen S2 leads{caption}\n+50 ms: write x=7");
         let mut session = Session::new(1);
@@ -41,7 +41,12 @@ fn a_scenario_with_one_caption_or_none_plays_from_its_first_command() {
         });
         let mut clip = Clip::of_session(&mut session, Lang::En);
         let range = clip.default_range();
-        assert_eq!(*range.start(), 50_000);
+        // Without the caption, the election only sets the stage.
+        let first_command = usize::from(caption.is_empty());
+        assert_eq!(
+            *range.start(),
+            session.timeline().recording().commands[first_command].0.at.0
+        );
         let description = clip.description(&range);
         assert!(
             description.contains("x=7") && !description.contains("expected"),
@@ -113,13 +118,18 @@ fn a_range_that_is_too_long_is_refused_with_the_limit() {
     let mut session = session_after((1..=80).map(|nth| (400 + nth * 100, write("x", &nth.to_string()))));
     let mut clip = Clip::of_session(&mut session, Lang::En);
     let range = 0..=8_500_000;
-    let film_error = clip.film(&range, &Look::default()).err().expect("a refusal");
     let strip_error = clip.strip(&range, &Look::default()).expect_err("a refusal");
+    assert!(clip.film(&(0..=u64::MAX), &Look::default()).is_err());
+
+    let captions = "+10 ms: say: Each of these captions takes a few seconds to read.\n".repeat(60);
+    let example = played(&format!("title: Long\n{captions}")).example.into();
+    session.update(Action::OpenExample { example, stop: 0 });
+    let film = Clip::of_session(&mut session, Lang::En).film(&(0..=600_000), &Look::default());
+    let film_error = film.err().expect("a refusal");
     for lang in [Lang::En, Lang::Zh] {
         assert!(film_error.text(lang).contains(&SECONDS_MAX.to_string()));
         assert!(strip_error.text(lang).contains(&STILLS_MAX.to_string()));
     }
-    assert!(clip.film(&(0..=u64::MAX), &Look::default()).is_err());
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Recognizes the lines that make up a caption: "say:", "ask:", "choice:", "goal:", "note on" and "look at".
+//! Recognizes the lines that make up a caption: "say:", "ask:", "choice:", "goal:", "note on" and "look at". A line of
+//! narration, "narrate:", is written like a caption's text.
 //!
 //! `is_sequence` says whether the scenario shows a sequence diagram. Only then can a client have a note, or a caption
 //! have its own display settings.
@@ -26,6 +27,10 @@ pub(crate) enum CaptionLine {
     Words {
         is_chinese: bool,
         is_question: bool,
+    },
+    /// The text of a `narrate` line.
+    Narration {
+        is_chinese: bool,
     },
     Annotation(Annotation),
     /// A note on lifelines that include a client's or the operator's.
@@ -82,6 +87,10 @@ impl CaptionLine {
                 is_chinese: keyword.is_chinese,
                 is_question: keyword.is_question,
             }
+        } else if line.accept("narrate") {
+            CaptionLine::Narration { is_chinese: false }
+        } else if line.accept("旁白") {
+            CaptionLine::Narration { is_chinese: true }
         } else if line.accept("choice") {
             CaptionLine::Choice
         } else if line.accept("goal") || line.accept("目标") {

@@ -21,9 +21,9 @@ use crate::caption::{Annotation, Caption, CaptionLine, NoteOwner};
 use crate::error::ParseError;
 use crate::line::Line;
 use crate::task::Choice;
-use crate::{Block, ScriptAction};
+use crate::{Block, LocalizedText, ScriptAction};
 
-/// A line has started a caption's text, which more deeply indented lines can continue.
+/// A line has started a caption's or a narration's text, which more deeply indented lines can continue.
 pub(super) struct OpenCaption {
     pub(super) is_chinese: bool,
 }
@@ -62,7 +62,7 @@ pub(super) fn add_actions(
 /// Refuses a caption or a note whose text contains an action, which would be displayed instead of being run.
 fn check_caption_text(caption_line: &CaptionLine, text: Line<'_>) -> Result<(), ParseError> {
     match caption_line {
-        CaptionLine::Words { .. } => check_no_action(text, ActionLikeness::Instruction),
+        CaptionLine::Words { .. } | CaptionLine::Narration { .. } => check_no_action(text, ActionLikeness::Instruction),
         // A terse note can read like an instruction, so it takes stronger evidence to reject one.
         CaptionLine::Annotation(Annotation::Note(..)) | CaptionLine::Note(..) => {
             check_no_action(text, ActionLikeness::NamesServer)
@@ -125,20 +125,24 @@ fn add_to_caption(
             };
             question.choices.push(Choice::parse(&mut line)?);
         }
+        CaptionLine::Narration { is_chinese } => {
+            add_narration(line, start, block, is_chinese);
+            return Ok(Some(OpenCaption { is_chinese }));
+        }
         CaptionLine::Words {
             is_chinese,
             is_question,
         } => {
             // The text translates the last caption if that lacks this language. Otherwise it begins a new caption.
             let words = line.rest_as_written().to_string();
-            match last_caption.map(|caption| caption.words_mut(is_chinese)) {
+            match last_caption.map(|caption| caption.text.words_mut(is_chinese)) {
                 Some(translation) if translation.is_empty() => *translation = words,
                 _ => {
                     let mut caption = Caption {
                         is_question,
                         ..Caption::default()
                     };
-                    *caption.words_mut(is_chinese) = words;
+                    *caption.text.words_mut(is_chinese) = words;
                     block.actions.push((start.number(), source, ScriptAction::Say(caption)));
                 }
             }
@@ -146,4 +150,21 @@ fn add_to_caption(
         }
     }
     Ok(None)
+}
+
+/// Adds the rest of `line` as a line of narration, or as the translation of the one above if that lacks this language.
+fn add_narration(line: Line<'_>, start: Line<'_>, block: &mut Block, is_chinese: bool) {
+    let words = line.rest_as_written().to_string();
+    if let Some((_, _, ScriptAction::Narrate(text))) = block.actions.last_mut()
+        && text.words_mut(is_chinese).is_empty()
+    {
+        *text.words_mut(is_chinese) = words;
+        return;
+    }
+    let mut text = LocalizedText::default();
+    *text.words_mut(is_chinese) = words;
+    let source = start.rest_as_written().to_string();
+    block
+        .actions
+        .push((start.number(), source, ScriptAction::Narrate(text)));
 }

@@ -62,12 +62,14 @@ impl Parser {
         is_clearly_deeper: bool,
     ) -> Result<(), ParseError> {
         let block = self.script.last_mut().expect("there is a block");
-        if let Some((_, _, ScriptAction::Say(caption))) = block.actions.last_mut() {
-            let text = caption.words_mut(is_chinese);
-            check_continuation(text, line, is_clearly_deeper)?;
-            check_no_action(line, ActionLikeness::Instruction)?;
-            continue_text(text, line.rest_as_written());
-        }
+        let text = match block.actions.last_mut() {
+            Some((_, _, ScriptAction::Say(caption))) => caption.text.words_mut(is_chinese),
+            Some((_, _, ScriptAction::Narrate(text))) => text.words_mut(is_chinese),
+            _ => return Ok(()),
+        };
+        check_continuation(text, line, is_clearly_deeper)?;
+        check_no_action(line, ActionLikeness::Instruction)?;
+        continue_text(text, line.rest_as_written());
         Ok(())
     }
 

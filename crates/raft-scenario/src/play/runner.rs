@@ -220,7 +220,7 @@ impl ScriptRunner {
                 self.check_expectation(line, text, conditions);
             }
             ScriptAction::Say(caption) => self.add_caption(line, text, caption),
-            ScriptAction::BeginDiagram => {}
+            ScriptAction::Narrate(_) | ScriptAction::BeginDiagram => {}
             ScriptAction::Note(owner, note) => self.add_note(line, text, owner, note),
             ScriptAction::Do(instruction) => {
                 if let Some(id) = instruction.future_server(&self.world) {
@@ -318,7 +318,11 @@ fn block_conditions(block: &Block) -> impl Iterator<Item = &Condition> {
     let choices = block.captions().flat_map(|(_, caption)| &caption.choices);
     let expected = block.actions.iter().flat_map(|(_, _, action)| match action {
         ScriptAction::Expect(conditions) | ScriptAction::ExpectWithin(conditions, _) => &conditions[..],
-        ScriptAction::Do(_) | ScriptAction::Say(_) | ScriptAction::Note(..) | ScriptAction::BeginDiagram => &[],
+        ScriptAction::Do(_)
+        | ScriptAction::Say(_)
+        | ScriptAction::Narrate(_)
+        | ScriptAction::Note(..)
+        | ScriptAction::BeginDiagram => &[],
     });
     awaited
         .iter()

@@ -53,7 +53,7 @@ pub(super) fn view(props: &Props) -> Html {
             }
             // The counter is hidden at the end to make room for the next example's name.
             if has_next_stop {
-                <span>{ words::step_of(reached.max(1) as u64, open.stop_count() as u64).text(ui.locale) }</span>
+                <span>{ words::step_of(open.shown_number() as u64, open.stop_count() as u64).text(ui.locale) }</span>
             }
         </div>
     }

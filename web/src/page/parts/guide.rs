@@ -10,6 +10,7 @@ use raft_playground::model::{PartSet, Role, Scene, ServerView};
 use raft_playground::view::narration;
 
 use super::Page;
+use crate::guide::subtitle::Line;
 use crate::guide::{example, figure, first_steps, puzzle, story, tabs};
 use crate::ui::Part;
 use crate::ui::recycled_keys::RecycledKeys;
@@ -54,14 +55,17 @@ pub(crate) fn example_or_puzzle(page: &Page) -> Option<Part> {
 
 fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
     let subtitle = if open.has_left {
-        Some(narration(page.scene, page.appearance.layers).main.text(page.ui.locale))
+        Some(Line {
+            text: narration(page.scene, page.appearance.layers).main.text(page.ui.locale),
+            is_past: page.scene.has_past_subtitle(),
+        })
     } else {
         super::subtitle(page)
     };
     let props = example::Props {
         subtitle,
         news: if open.hint == Some(Hint::Watch) {
-            page.scene.subtitle.clone()
+            Line::of(page.scene, page.ui.locale)
         } else {
             None
         },

@@ -31,7 +31,7 @@ impl StepContext<'_> {
     }
 
     /// The server to which a client sends a request in this step.
-    fn asked_server(&self, client: ClientId) -> Option<NodeId> {
+    pub(super) fn asked_server(&self, client: ClientId) -> Option<NodeId> {
         self.events.iter().find_map(|event| match event.kind {
             EventKind::Asked { client: who, to, .. } if who == client => Some(to),
             _ => None,

@@ -194,7 +194,7 @@ fn clock_jump_line(event: &Event, server: u64, by_us: i64) -> Option<Story> {
     Some(Story::new(event, Actor::Server(server), what).because(why))
 }
 
-fn duration_text(us_min: u64, us_max: u64) -> Text {
+pub(super) fn duration_text(us_min: u64, us_max: u64) -> Text {
     if us_min == us_max {
         controls::milliseconds(us_max)
     } else {

@@ -87,7 +87,7 @@ impl StepContext<'_> {
     }
 
     /// The sender and the receiver of the message with this ID, if it is still in flight.
-    fn ends(&self, message: MessageId) -> Option<(Actor, Actor)> {
+    pub(super) fn ends(&self, message: MessageId) -> Option<(Actor, Actor)> {
         let mut in_flight = self.world().in_flight();
         in_flight.find(|in_flight| in_flight.id == message).map(ends)
     }

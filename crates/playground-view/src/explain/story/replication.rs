@@ -114,7 +114,7 @@ impl StepContext<'_> {
 
     /// The names of the entries that a server has just deleted, if there are only a few. A write that a client retried
     /// can occur several times but is named only once.
-    fn deleted_entry_names(&self, server: NodeId, first: Index, count: u64) -> Option<Vec<Text>> {
+    pub(super) fn deleted_entry_names(&self, server: NodeId, first: Index, count: u64) -> Option<Vec<Text>> {
         const NAMED_MAX: usize = 3;
         let mut names: Vec<Text> = Vec::new();
         // The deletion has not reached the disk yet, so the old entries can still be read there.
@@ -172,7 +172,7 @@ impl StepContext<'_> {
     }
 
     /// The first and the last entry that a server applied in this step.
-    fn applied_range(&self, server: NodeId) -> Option<EntryRange> {
+    pub(super) fn applied_range(&self, server: NodeId) -> Option<EntryRange> {
         let mut applied = self.events.iter().filter_map(|event| match event.kind {
             EventKind::Applied { index, .. } if event.server == Some(server) => Some(index),
             _ => None,

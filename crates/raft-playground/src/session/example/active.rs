@@ -16,7 +16,7 @@ mod tasks;
 
 use std::rc::Rc;
 
-use playground_model::example::{Example, ExampleKind, Stop};
+use playground_model::example::{Example, ExampleKind, Outline, Stop};
 use playground_model::sequence::Plot;
 use raft_core::Instant;
 use raft_sim::{Config, Moment, Recording, Timeline};
@@ -25,8 +25,8 @@ use super::task::Task;
 use crate::session::config::{ClosedExample, current_config};
 use crate::session::workbench::Workbench;
 
-/// How much cluster time is shown before the first stop.
-const LEAD_IN_US: u64 = 150_000;
+/// No more cluster time than this is shown before the first stop.
+const LEAD_IN_US_MAX: u64 = 10_000_000;
 
 #[derive(Debug)]
 pub(crate) struct ActiveExample {
@@ -175,6 +175,10 @@ impl ActiveExample {
         self.next_stop_moment().is_some() && !self.has_left(timeline)
     }
 
+    pub(crate) fn is_between_stops(&self, timeline: &Timeline) -> bool {
+        self.has_next_stop(timeline) && self.shown_stop().map(Stop::moment) != Some(timeline.moment())
+    }
+
     pub(crate) fn has_previous_stop(&self, timeline: &Timeline) -> bool {
         self.reached >= 2 && !self.has_left(timeline)
     }
@@ -189,8 +193,9 @@ impl ActiveExample {
             self.show_stop(0, bench);
         }
         let Some(next) = self.next_stop_moment() else { return };
-        let distance_us = next.at.0.saturating_sub(bench.playhead.now_us());
-        if self.is_running || self.has_left(bench.timeline()) || distance_us == 0 {
+        let has_lines = !self.example.stops[self.reached].outline.narration.is_empty();
+        let is_there = next <= bench.timeline().moment() && !has_lines;
+        if self.is_running || self.has_left(bench.timeline()) || is_there {
             return self.go_to_stop(self.reached, bench);
         }
 
@@ -224,9 +229,10 @@ impl ActiveExample {
 
     fn rewind_to_lead_in(&mut self, bench: &mut Workbench) {
         let first_us = self.example.stops.first().map_or(0, |stop| stop.us);
-        bench
-            .playhead
-            .skip_to_time(Instant(first_us.saturating_sub(LEAD_IN_US).max(self.example.start_us)));
+        match first_us.checked_sub(LEAD_IN_US_MAX) {
+            Some(us) if us > self.example.start_us => bench.playhead.skip_to_time(Instant(us)),
+            _ => bench.playhead.jump_to(self.example.start()),
+        }
         self.set_reached(0);
     }
 
@@ -280,6 +286,12 @@ impl ActiveExample {
         if self.is_running { self.next_stop_moment() } else { None }
     }
 
+    /// What the script says about the way to [`ActiveExample::run_target`].
+    pub(crate) fn outline_of_run(&self) -> Option<&Outline> {
+        let stop = self.example.stops.get(self.reached)?;
+        self.is_running.then_some(&stop.outline)
+    }
+
     /// Called when playback reaches the next stop, or the user completes a tour step.
     pub(crate) fn arrive_at_stop(&mut self) {
         self.set_reached(self.reached + 1);
@@ -288,7 +300,9 @@ impl ActiveExample {
     /// Called after each action, which may have moved the cursor, paused playback or changed the history.
     pub(crate) fn follow_cursor(&mut self, bench: &mut Workbench) {
         let timeline = bench.timeline();
-        if !self.has_left(timeline) && !self.is_at_tour_step() {
+        // A run waits at its target until the last line has been read.
+        let is_ending_run = bench.playhead.is_playing() && self.run_target() == Some(timeline.moment());
+        if !self.has_left(timeline) && !self.is_at_tour_step() && !is_ending_run {
             let passed = self.stops_until(timeline.moment());
             // If several stops share a moment, the one that is shown stays.
             if passed.last().map(Stop::moment) != self.shown_stop().map(Stop::moment) {

@@ -183,7 +183,7 @@ at 30 s
 
     // Both show the same at the first caption.
     for session in [&mut prepared, &mut replayed] {
-        assert_eq!(session.now_us(), 20_000_000 - LEAD_IN_US);
+        assert_eq!(session.now_us(), 20_000_000 - LEAD_IN_US_MAX);
         play_until_paused(session);
     }
     assert_eq!(prepared.trace_hash(), replayed.trace_hash());

@@ -1,0 +1,214 @@
+//! The lines that are shown while a film plays. Each is one sentence of about ten words, in the present tense.
+//!
+//! `who` acts, `whom` is the other party, and `things` are entries, requests or answers.
+
+use crate::Text;
+
+type List = Vec<Text>;
+
+crate::texts! {
+    beats;
+
+    client(client) = "C{client}", "C{client}";
+    /// An author's own words.
+    verbatim(words: &str) = "{words}", "{words}";
+    conflicting_entries = "conflicting entries", "冲突的条目";
+
+    // What is done to servers.
+
+    crashes(who: List) = "{who} {who|crashes|crash}.", "{who} 宕机。";
+    crashes_while_writing(who: List) = "{who} {who|crashes|crash} in the middle of a disk write.", "{who} 在写盘途中宕机。";
+    fails_to_write(who: List) = "A disk write fails, so {who} {who|stops|stop}.", "写盘失败，{who} 随即停止运行。";
+    loses_disk(who: List) = "{who} {who|loses|lose} everything on {who|its disk|their disks}.", "{who} 磁盘上的数据全部丢失。";
+    restarts(who: List) = "{who} {who|restarts|restart}.", "{who} 重启。";
+    restarts_empty(who: List) = "{who} {who|restarts|restart} with an empty disk.", "{who} 重启，磁盘是空的。";
+    restarts_without(who: List, things: List) = "{who} {who|restarts|restart} without {things}.", "{who} 重启，没落盘的{things}丢了。";
+    restarts_without_vote(who: List) = "{who} {who|restarts|restart} with no record of {who|its vote|their votes}.",
+        "{who} 重启，忘了自己投过票。";
+    restarts_in_older_term(who: List, term) = "{who} {who|restarts|restart}, back in term {term}.", "{who} 重启，退回了任期 {term}。";
+    pauses(who: List) = "{who} {who|is|are} paused.", "{who} 暂停运行。";
+    resumes(who: List) = "{who} {who|resumes|resume}.", "{who} 恢复运行。";
+    disk_stalls(who: List) = "{who} can no longer write to {who|its disk|their disks}.", "{who} 的磁盘卡住了。";
+    disk_resumes(who: List) = "{who} can write to {who|its disk|their disks} again.", "{who} 的磁盘恢复写入。";
+    clock_jumps_forward(who: List, us) = "The clock on {who} jumps forward by {us:ms} ms.", "{who} 的时钟被拨快 {us:ms} ms。";
+    clock_jumps_back(who: List, us) = "The clock on {who} jumps back by {us:ms} ms.", "{who} 的时钟被拨慢 {us:ms} ms。";
+    is_asked(who: List, request: Text) = "{who} is asked to {request}.", "{who} 收到请求：{request}。";
+    refuses(who: List, request: Text) = "{who} refuses to {request}.", "{who} 拒绝{request}。";
+    nobody_can(request: Text) = "No leader is there to {request}.", "没有 Leader，无法{request}。";
+
+    // What is done to the network and to the settings.
+
+    splits(groups: Text) = "The network splits: {groups}.", "网络分区：{groups}。";
+    regroups(groups: Text) = "The network is now split differently: {groups}.", "分区变了：{groups}。";
+    heals = "The network heals.", "网络恢复。";
+    is_isolated(server) = "{server:name} is cut off from the others.", "{server:name} 与其他节点断开。";
+    is_reconnected(server) = "{server:name} is reconnected.", "{server:name} 恢复连接。";
+    cut_between(who: List, whom: List) = "{who} {who|loses|lose} contact with {whom}.", "{who} 与 {whom} 断开。";
+    cut_one_way(who: List, whom: List) = "Messages from {who} no longer reach {whom}.", "{who} 发往 {whom} 的消息送不到了。";
+    healed_between(who: List, whom: List) = "{who} {who|is|are} connected to {whom} again.", "{who} 与 {whom} 恢复连通。";
+    healed_one_way(who: List, whom: List) = "Messages from {who} reach {whom} again.", "{who} 的消息又能送到 {whom} 了。";
+    links_are_cut = "Several links are cut.", "几条链路断开。";
+    links_change = "The connections between the servers change.", "节点之间的连通情况变了。";
+    link_takes(who: List, whom: List, time: Text) = "Messages from {who} to {whom} now take {time}.", "{who} 发往 {whom} 的消息现在要走 {time}。";
+    are_lost(who: List, whom: List) = "Messages from {who} to {whom} are lost.", "{who} 发给 {whom} 的消息丢失。";
+    is_lost(who: List, whom: List) = "A message from {who} to {whom} is lost.", "{who} 发给 {whom} 的一条消息丢失。";
+    is_delayed(who: List, whom: List) = "The network delays {who|a message|messages} from {who} to {whom}.", "{who} 发给 {whom} 的消息被延迟。";
+    is_duplicated(who: List, whom: List) = "The network duplicates {who|a message|messages} from {who} to {whom}.",
+        "{who} 发给 {whom} 的消息多出一份。";
+    options_on(things: List) = "The {things|option|options} {things} {things|is|are} switched on.", "开启{things}。";
+    options_off(things: List) = "The {things|option|options} {things} {things|is|are} switched off.", "关闭{things}。";
+    timeouts_are(time: Text) = "Election timeouts are now {time}.", "选举超时改为 {time}。";
+    timeout_is(who: List, time: Text) = "The election timeout on {who} is now {time}.", "{who} 的选举超时改为 {time}。";
+    settings_change = "The servers get new settings.", "节点改用新的设置。";
+    gets_settings(who: List) = "{who} {who|gets|get} new settings.", "{who} 改用新的设置。";
+    rule_goes_off(things: List) = "The {things|rule|rules} {things} {things|is|are} switched off.", "关闭规则 {things}。";
+    rule_goes_on(things: List) = "The {things|rule|rules} {things} {things|is|are} switched back on.", "重新开启规则 {things}。";
+
+    // Clients.
+
+    writes(who: List, things: List, whom: List) = "{who|Client|Clients} {who} {who|sends|send} {things} to {whom}.",
+        "客户端 {who} 向 {whom} 写入 {things}。";
+    reads(who: List, whom: List, things: List) = "{who|Client|Clients} {who} {who|asks|ask} {whom} for {things}.",
+        "客户端 {who} 向 {whom} 读取 {things}。";
+    reads_locally(who: List, whom: List, things: List) = "{who|Client|Clients} {who} {who|asks|ask} {whom} for its local value of {things}.",
+        "客户端 {who} 直接读 {whom} 本地的 {things}。";
+    confirms_writes(who: List, whom: List, things: List) = "{who} tells {whom} that {things} {things|is|are} written.",
+        "{who} 响应 {whom}：{things} 已写入。";
+    answers(who: List, whom: List, things: List) = "{who} tells {whom} that {things}.", "{who} 响应 {whom}：{things}。";
+    answers_stale(who: List, whom: List, things: List) = "{who} tells {whom} that {things}, which is out of date.",
+        "{who} 响应 {whom}：{things}，这是旧值。";
+    answers_wrongly(who: List, whom: List, things: List) = "{who} tells {whom} that {things}, which is wrong.",
+        "{who} 响应 {whom}：{things}，这是错的。";
+    redirects(who: List, whom: List, leader) = "{who} is not the leader and redirects {whom} to {leader:name}.",
+        "{who} 不是 Leader，让 {whom} 改找 {leader:name}。";
+    turns_away(who: List, whom: List) = "{who} tells {whom} to try again.", "{who} 让 {whom} 重试。";
+    retries(who: List, whom: List) = "{who} {who|gets|get} no reply and {who|tries|try} {whom}.", "{who} 等不到响应，向 {whom} 重试。";
+    checks_leadership(who: List) = "Before answering, {who} checks that it is still the leader.", "{who} 先确认自己仍是 Leader，再响应。";
+    holds_read(who: List) = "{who} holds the read until it has committed its no-op.", "{who} 要等自己的空条目提交，才处理读请求。";
+    uses_lease(who: List) = "{who} holds a lease, so it answers at once.", "{who} 的租约还有效，直接响应。";
+
+    // Elections.
+
+    campaigns(who: List) = "{who} {who|times|time} out and {who|asks|ask} for votes.", "{who} 超时，请求投票。";
+    campaigns_in(who: List, term) = "{who} {who|times|time} out and {who|asks|ask} for votes in term {term}.",
+        "{who} 超时，在任期 {term} 请求投票。";
+    campaigns_again(who: List, term) = "{who} {who|has|have} not won and {who|tries|try} again in term {term}.",
+        "{who} 没能当选，在任期 {term} 再试一次。";
+    campaigns_after_wait(who: List) = "{who} {who|finishes|finish} waiting and {who|asks|ask} for votes.", "{who} 等待结束，请求投票。";
+    campaigns_after_pre_vote(who: List) = "With enough pre-votes, {who} {who|starts|start} a real election.", "{who} 的预投票过半，正式发起选举。";
+    takes_over(who: List) = "{who} is told to take over and asks for votes.", "{who} 受命接任，请求投票。";
+    asks_for_pre_votes(who: List) = "{who} {who|times|time} out and first {who|asks|ask} for pre-votes.", "{who} 超时，先发起预投票。";
+    waits_to_campaign(who: List, term) = "{who} {who|times|time} out, {who|moves|move} to term {term} and {who|waits|wait}.",
+        "{who} 超时，进入任期 {term}，开始随机等待。";
+    cannot_campaign(who: List) = "{who} cannot campaign until {who|its disk catches|their disks catch} up.", "{who} 要等写盘完成，才能竞选。";
+    votes(who: List, whom: List) = "{who} {who|votes|vote} for {whom}.", "{who} 投票给 {whom}。";
+    would_vote(who: List, whom: List) = "{who} would vote for {whom}.", "{who} 表示愿意投给 {whom}。";
+    denies_old_term(who: List, whom: List) = "{who} {who|refuses|refuse} to vote for {whom}, whose term is lower.",
+        "{whom} 的任期更低，{who} 拒绝投票。";
+    denies_second_vote(who: List, whom: List) = "{who} {who|has|have} already voted and {who|refuses|refuse} {whom}.",
+        "{who} 已经投过票，拒绝 {whom}。";
+    denies_old_log(who: List, whom: List) = "{who} {who|refuses|refuse} to vote for {whom}, whose log is behind.",
+        "{whom} 的日志落后，{who} 拒绝投票。";
+    defends_leader(who: List, whom: List) = "{who} {who|stands|stand} by the current leader and {who|refuses|refuse} {whom}.",
+        "{who} 认为 Leader 还在，拒绝 {whom}。";
+    wins(who: List, votes) = "With {votes} {votes|vote|votes}, {who} becomes the leader.", "{who} 以 {votes} 票当选 Leader。";
+    wins_term(who: List, votes, term) = "With {votes} {votes|vote|votes}, {who} becomes the leader of term {term}.",
+        "{who} 以 {votes} 票当选任期 {term} 的 Leader。";
+    wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，当选任期 {term} 的 Leader。";
+    gives_way(who: List, whom: List) = "{who} {who|hears|hear} from the leader, {whom}, and {who|gives|give} up.",
+        "{who} 收到 Leader {whom} 的消息，放弃竞选。";
+    steps_down(who: List, term) = "{who} learns of term {term} and steps down.", "{who} 得知任期 {term} 已经开始，退位。";
+    steps_down_and_drops(who: List, term, things: List) = "{who} learns of term {term}, steps down and deletes {things}.",
+        "{who} 得知任期 {term} 已经开始，退位并删除{things}。";
+    loses_quorum(who: List) = "{who} hears from no majority and steps down.", "{who} 联系不上过半节点，主动退位。";
+    ignores_outsider(who: List, whom: List) = "{who} {who|ignores|ignore} {whom}, which is not a member.", "{whom} 不是集群成员，{who} 不予理会。";
+    hears_heartbeat(who: List, whom: List) = "A heartbeat from {whom} reaches {who}.", "{who} 收到 {whom} 的心跳。";
+    ignores_old_message(who: List, term) = "{who} {who|ignores|ignore} a message from term {term}.", "{who} 忽略任期 {term} 的过期消息。";
+
+    // Replication.
+
+    replicates(who: List, things: List) = "{who} appends {things} and sends {things|it|them} to its followers.",
+        "{who} 追加{things}，并发给 Follower。";
+    /// For a picture without logs.
+    passes_on(who: List, things: List) = "{who} passes {things} on to its followers.", "{who} 把{things}发给 Follower。";
+    appends_again(who: List, things: List) = "The retry puts {things} in {who}’s log a second time.", "重试让 {who} 的日志里又多了一个{things}。";
+    appends(who: List, things: List) = "{who} {who|appends|append} {things}.", "{who} 追加{things}。";
+    receives(who: List, things: List) = "{who} {who|receives|receive} {things}.", "{who} 收到{things}。";
+    overwrites(who: List, things: List, whom: List) = "{who} {who|replaces|replace} {things} with {whom}’s entries.",
+        "{who} 删除{things}，换成 {whom} 的条目。";
+    rejects_old_leader(who: List, term, whom: List) = "{who} {who|is|are} in term {term} and {who|rejects|reject} {whom}.",
+        "{who} 已在任期 {term}，拒绝 {whom}。";
+    rejects_gap(who: List, index, whom: List) = "{who} {who|lacks|lack} entry {index} and {who|rejects|reject} {whom}’s request.",
+        "{who} 缺少条目 {index}，拒绝 {whom} 的请求。";
+    rejects_conflict(who: List, index, whom: List) = "{who} {who|has|have} a different entry {index} and {who|rejects|reject} {whom}’s request.",
+        "{who} 的条目 {index} 对不上，拒绝 {whom} 的请求。";
+    goes_back(who: List, whom: List, index) = "{who} goes back and sends {whom} its log from entry {index}.",
+        "{who} 往回退，从条目 {index} 起重发给 {whom}。";
+    commits(who: List, things: List) = "A majority has {things}, so {who} commits {things|it|them}.", "过半节点有了{things}，{who} 提交。";
+    commits_range(who: List, things: List) = "{who} commits {things}, which a majority has stored.", "过半节点已存下{things}，{who} 一并提交。";
+    commits_with_no_op(who: List, things: List) = "{who} commits its no-op, and with it {things}.", "{who} 提交空条目，{things}随之提交。";
+    holds_commit(who: List, things: List) = "{who} cannot commit {things} yet: it is from an older term.", "{things}来自旧任期，{who} 暂不能提交。";
+    learns_commit(who: List, things: List) = "{who} {who|learns|learn} of the commit and {who|applies|apply} {things}.",
+        "{who} 得知已提交，应用{things}。";
+    applies(who: List, things: List) = "{who} {who|applies|apply} {things}.", "{who} 应用{things}。";
+
+    // Members and snapshots.
+
+    leaves_joint(who: List) = "Both majorities agree, so {who} moves on to the new members.", "新旧配置都已过半，{who} 转入新配置。";
+    commits_members(who: List) = "{who} commits the membership change.", "{who} 提交成员变更。";
+    adopts_members(who: List) = "{who} {who|appends|append} the membership change.", "{who} 追加成员变更条目。";
+    resigns(who: List) = "{who} commits its own removal and steps down.", "{who} 提交了移除自己的变更，随即退位。";
+    learns_removal(who: List) = "{who} {who|learns|learn} that {who|it is|they are} no longer in the cluster.", "{who} 得知自己已被移出集群。";
+    abandons_transfer(who: List, whom: List) = "{who} gives up on the transfer to {whom}.", "{who} 放弃向 {whom} 移交领导权。";
+    takes_snapshot(who: List, index) = "{who} {who|takes|take} a snapshot up to entry {index}.", "{who} 生成快照，截至条目 {index}。";
+    sends_snapshot(who: List, whom: List) = "{whom} {whom|is|are} too far behind, so {who} sends its snapshot.", "{whom} 落后太多，{who} 改发快照。";
+    installs_snapshot(who: List, index) = "{who} {who|installs|install} the snapshot, up to entry {index}.", "{who} 安装快照，截至条目 {index}。";
+
+    // Violated guarantees.
+
+    second_leader(who: List, term) = "{who} wins too, so term {term} has two leaders.", "{who} 也当选了，任期 {term} 有两个 Leader。";
+    wins_without(who: List, things: List) = "{who} wins, although it lacks the committed {things}.", "{who} 当选，却没有已提交的{things}。";
+    commits_past_leader(who: List, things: List, whom: List) = "{who} commits {things}, which the newer leader, {whom}, lacks.",
+        "{who} 提交了{things}，新 Leader {whom} 却没有它。";
+    violated(property: Text) = "The guarantee “{property}” is violated.", "“{property}”这条保证被破坏了。";
+    and_violated(line: Text, property: Text) = "{line} That violates {property}.", "{line}这违反了{property}。";
+    and_two_leaders(line: Text) = "{line} The term now has two leaders.", "{line}这个任期有了两个 Leader。";
+
+    // What a server does because a rule is off. Each clause completes `rule_is_off`.
+
+    rule_is_off(clause: Text) = "With the rule off, {clause}.", "规则已关闭，{clause}。";
+    wins_short(who: List) = "{who} wins without a real majority", "{who} 没有真正过半也当选了";
+    commits_short(who: List) = "{who} commits without a real majority", "{who} 没有真正过半也提交了";
+    trusts_minority(who: List) = "{who} does without a real majority", "{who} 不再需要真正的多数派";
+    votes_twice(who: List) = "{who} {who|casts|cast} a second vote in this term", "{who} 在本任期又投了一票";
+    votes_unsaved(who: List, whom: List) = "{who} {who|votes|vote} for {whom} without saving the vote", "{who} 投票给 {whom}，却没有落盘";
+    skips_own_vote(who: List) = "{who} {who|campaigns|campaign} without recording {who|its own vote|their own votes}", "{who} 竞选时没记下自己那一票";
+    counts_old_vote(who: List) = "{who} counts a vote from an earlier term", "{who} 把旧任期的选票也算上了";
+    wins_by_old_vote(who: List) = "{who} counts an old vote and wins", "{who} 算上旧任期的选票，当选了";
+    counts_vote_twice(who: List) = "{who} counts one vote twice and wins", "{who} 把一票算成两票，当选了";
+    votes_for_old_log(who: List) = "{who} {who|votes|vote} for a candidate that is behind", "{who} 投给了日志落后的 Candidate";
+    compares_lengths(who: List) = "{who} {who|judges|judge} the candidate’s log by its length", "{who} 只比较日志的长度";
+    refuses_equal_log(who: List) = "{who} {who|refuses|refuse} a candidate with an equal log", "{who} 连日志一样新的也拒绝";
+    commits_old_entry(who: List) = "{who} commits an entry from an older term", "{who} 提交了旧任期的条目";
+    commits_unsaved(who: List) = "{who} counts an unsaved copy and commits", "{who} 算上没落盘的副本就提交了";
+    keeps_old_term(who: List) = "{who} {who|answers|answer} the candidate but {who|keeps|keep} the old term", "{who} 响应了 Candidate，却留在旧任期";
+    obeys_old_leader(who: List) = "{who} {who|obeys|obey} a leader from an older term", "{who} 听从了旧任期的 Leader";
+    skips_check(who: List) = "{who} {who|accepts|accept} entries after a conflict", "前一个条目对不上，{who} 也接受了";
+    truncates(who: List) = "{who} {who|deletes|delete} entries that do not conflict", "{who} 删掉了没有冲突的条目";
+    commits_unchecked(who: List) = "{who} {who|applies|apply} an entry that nobody has checked", "{who} 应用了没核对过的条目";
+    acknowledges_too_much(who: List) = "{who} {who|acknowledges|acknowledge} more than the leader sent", "{who} 多确认了没核对过的条目";
+    trusts_hint(who: List) = "{who} takes a rejection’s hint for a match", "{who} 把拒绝里的提示当成了匹配";
+    acknowledges_unsaved(who: List) = "{who} {who|acknowledges|acknowledge} an entry before saving it", "{who} 没落盘就确认了条目";
+    leaves_term_unsaved(who: List) = "{who} {who|saves|save} the entries but not the term", "{who} 只存了条目，没存任期";
+    skips_confirmation(who: List) = "{who} answers without confirming its leadership", "{who} 不确认领导权就响应";
+    reads_early(who: List) = "{who} takes the read before committing its no-op", "{who} 空条目还没提交就处理读请求";
+    trusts_lease(who: List) = "{who} trusts a lease that has no margin", "{who} 相信了没留余量的租约";
+    changes_members_early(who: List) = "{who} changes members before committing its no-op", "{who} 空条目还没提交就变更成员";
+    discards_log(who: List) = "{who} {who|discards|discard} the entries after the snapshot", "{who} 丢弃了快照之后的条目";
+    switches_late(who: List) = "{who} {who|applies|apply} a membership change only once it is committed", "成员变更要等提交了，{who} 才启用";
+    applies_twice(who: List) = "{who} applies the retried write a second time", "{who} 把重试的写入又执行了一遍";
+    times_out_in_step(who: List) = "{who} {who|times|time} out after a fixed wait", "{who} 等了固定的时间就超时";
+    resets_timer(who: List) = "{who} {who|refuses|refuse} but still {who|resets its timer|reset their timers}", "{who} 拒绝投票，却重置了定时器";
+    skips_no_op(who: List) = "{who} wins but appends no no-op", "{who} 当选后不追加空条目";
+    stays_silent(who: List) = "{who} {who|ignores|ignore} the old leader without replying", "{who} 不理旧 Leader，也不回复";
+}

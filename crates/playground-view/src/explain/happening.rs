@@ -1,0 +1,434 @@
+//! A *happening* is the one thing that a step of the simulation shows to someone who watches it: a crash, a vote, a
+//! commit. A film's lines are made of happenings.
+//!
+//! The story has a line for each event, in the past tense. A happening differs in three ways. A step has at most one,
+//! because a picture cannot show half a step. Like ones can be joined, as in "S1 and S2 crash". And it is worded last,
+//! in the present tense (`words`). [`Narrator::happening`](super::story::Narrator::happening) finds them.
+
+mod links;
+mod words;
+
+use std::mem::discriminant;
+
+use playground_model::{Actor, Layer, Layers, Target};
+use playground_text::Text;
+use raft_core::Rule;
+use raft_sim::{Moment, Property};
+
+pub use links::LinkChange;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Happening {
+    pub what: What,
+    pub who: Vec<Actor>,
+    /// The other party, such as the candidate that gets a vote.
+    pub whom: Vec<Actor>,
+    /// The names of the entries, requests or answers.
+    pub things: Vec<Text>,
+    /// The entries to point at.
+    pub entries: Vec<Target>,
+    /// A guarantee that the step violates, if `what` does not say so itself.
+    pub violates: Option<Property>,
+    /// The moment just after the step.
+    pub moment: Moment,
+    /// The ID of the message that arrives in the step, or that a command acts on.
+    pub message: Option<u64>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum What {
+    // The actions of a script or a user.
+    Crashes,
+    CrashesWhileWriting,
+    FailsToWrite,
+    LosesDisk,
+    /// `things` names the entries that the crash has destroyed.
+    Restarts,
+    RestartsEmpty,
+    RestartsWithoutVote,
+    RestartsInOlderTerm(u64),
+    Pauses,
+    Resumes,
+    DiskStalls,
+    DiskResumes,
+    ClockJumps {
+        by_us: i64,
+    },
+    /// An administrator's request, such as "remove S3".
+    IsAsked(Text),
+    Refuses(Text),
+    Links(LinkChange),
+    /// With the time that a message takes.
+    LinkTakes(Text),
+    SwitchesOptions {
+        on: bool,
+    },
+    SwitchesRules {
+        on: bool,
+    },
+    /// With the new election timeout, if that is what changes.
+    GetsSettings(Option<Text>),
+    /// Any other setting, with the story's words for it. These describe a state, so they are in the present tense.
+    Sets(Text),
+
+    // Messages.
+    /// A heartbeat or an acknowledgment is not notable, because another one will follow.
+    IsDropped {
+        is_notable: bool,
+    },
+    IsDelayed,
+    IsDuplicated,
+    AreLost,
+
+    // Clients.
+    Writes,
+    Reads {
+        is_local: bool,
+    },
+    ConfirmsWrites,
+    Answers(Answer),
+    Redirects {
+        leader: u64,
+    },
+    TurnsAway,
+    Retries,
+    ChecksLeadership,
+    HoldsRead,
+    UsesLease,
+
+    // Elections.
+    Campaigns {
+        term: u64,
+        after: Prelude,
+    },
+    AsksForPreVotes,
+    WaitsToCampaign {
+        term: u64,
+    },
+    CannotCampaign,
+    Votes {
+        is_pre_vote: bool,
+    },
+    Denies(Denial),
+    /// `votes` is `None` in joint consensus, which counts twice.
+    Wins {
+        term: u64,
+        votes: Option<u64>,
+    },
+    GivesWay,
+    /// `things` names the entries that it deletes in the same step.
+    StepsDown {
+        term: u64,
+    },
+    LosesQuorum,
+    HearsHeartbeat,
+    IgnoresOutsider,
+    IgnoresOldMessage {
+        term: u64,
+    },
+
+    // Replication.
+    Replicates,
+    AppendsAgain,
+    Appends(Load),
+    Overwrites,
+    RejectsOldLeader {
+        term: u64,
+    },
+    RejectsGap {
+        index: u64,
+    },
+    RejectsConflict {
+        index: u64,
+    },
+    GoesBack {
+        index: u64,
+    },
+    Commits(Load),
+    CommitsWithNoOp,
+    HoldsCommit,
+    Applies,
+
+    // Members and snapshots.
+    LeavesJoint,
+    Resigns,
+    LearnsRemoval,
+    AbandonsTransfer,
+    TakesSnapshot {
+        index: u64,
+        is_ordered: bool,
+    },
+    SendsSnapshot,
+    InstallsSnapshot {
+        index: u64,
+    },
+
+    // Where a rule that is off makes a difference, and what comes of it.
+    Without(Rule, Deed),
+    SecondLeader {
+        term: u64,
+    },
+    WinsWithout,
+    CommitsPastLeader,
+    Violates(Property),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Answer {
+    Right,
+    Stale,
+    Wrong,
+}
+
+/// What comes before a server asks for votes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Prelude {
+    Timeout,
+    FailedElection,
+    Wait,
+    PreVote,
+    Transfer,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Denial {
+    LowerTerm,
+    AlreadyVoted,
+    /// The server is a candidate itself.
+    Rival,
+    LogBehind,
+    LeaderAlive,
+}
+
+/// What some entries hold.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Load {
+    Writes,
+    Members,
+    /// No-ops, retries, or the writes of automatic clients.
+    Routine,
+}
+
+/// What a server does in the step in which a rule is missing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Deed {
+    Campaigns,
+    Wins,
+    Commits,
+    Other,
+}
+
+/// How much a happening deserves a line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Weight {
+    /// Worth a line only if nothing else happens.
+    Routine,
+    Detail,
+    /// A stage of an election or a write.
+    Stage,
+    TurningPoint,
+    /// An action, or the effect of a rule that is off.
+    Essential,
+}
+
+impl What {
+    pub fn weight(&self) -> Weight {
+        use What::*;
+        match self {
+            Without(..) | SecondLeader { .. } | WinsWithout | CommitsPastLeader | Violates(_) => Weight::Essential,
+            Answers(Answer::Stale | Answer::Wrong) | FailsToWrite | Resigns => Weight::Essential,
+            // These often only set the stage.
+            LinkTakes(_) | Sets(_) | GetsSettings(_) => Weight::TurningPoint,
+            action if action.is_action() => Weight::Essential,
+            IsDropped { is_notable: true } | IsDelayed | IsDuplicated => Weight::TurningPoint,
+            Wins { .. } | StepsDown { .. } | LosesQuorum | Overwrites | HoldsCommit => Weight::TurningPoint,
+            Commits(Load::Writes | Load::Members) | CommitsWithNoOp | LeavesJoint => Weight::TurningPoint,
+            Answers(_) | Denies(Denial::LogBehind | Denial::LeaderAlive) => Weight::TurningPoint,
+            InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer => Weight::TurningPoint,
+            Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => Weight::Stage,
+            Replicates | ConfirmsWrites | Retries | SendsSnapshot | IgnoresOutsider => Weight::Stage,
+            ChecksLeadership | HoldsRead | UsesLease => Weight::Stage,
+            HearsHeartbeat | AreLost | IgnoresOldMessage { .. } | Denies(Denial::Rival) => Weight::Routine,
+            Appends(Load::Routine) | Commits(Load::Routine) => Weight::Routine,
+            _ => Weight::Detail,
+        }
+    }
+
+    /// Whether a script or a user has done this. Faults of single messages are left out, because one instruction can
+    /// cause any number of them.
+    pub fn is_action(&self) -> bool {
+        use What::*;
+        self.changes_cluster()
+            || matches!(
+                self,
+                ClockJumps { .. }
+                    | IsAsked(_)
+                    | Refuses(_)
+                    | LinkTakes(_)
+                    | SwitchesOptions { .. }
+                    | SwitchesRules { .. }
+                    | GetsSettings(_)
+                    | Sets(_)
+                    | Writes
+                    | Reads { .. }
+                    | TakesSnapshot { is_ordered: true, .. }
+            )
+    }
+
+    /// Whether this is an action that changes a server or a link in the picture.
+    pub fn changes_cluster(&self) -> bool {
+        use What::*;
+        let restarts = matches!(
+            self,
+            Restarts | RestartsEmpty | RestartsWithoutVote | RestartsInOlderTerm(_)
+        );
+        restarts
+            || matches!(
+                self,
+                Crashes | CrashesWhileWriting | LosesDisk | Pauses | Resumes | DiskStalls | DiskResumes | Links(_)
+            )
+    }
+
+    pub fn is_victory(&self) -> bool {
+        use What::*;
+        matches!(
+            self,
+            Wins { .. } | SecondLeader { .. } | WinsWithout | Without(_, Deed::Wins)
+        )
+    }
+
+    /// Whether whatever was said about these servers before is now out of date.
+    pub fn changes_state(&self) -> bool {
+        use What::*;
+        self.changes_cluster()
+            || self.is_victory()
+            || matches!(
+                self,
+                FailsToWrite
+                    | Campaigns { .. }
+                    | Without(_, Deed::Campaigns)
+                    | AsksForPreVotes
+                    | WaitsToCampaign { .. }
+                    | GivesWay
+                    | StepsDown { .. }
+                    | LosesQuorum
+                    | Resigns
+            )
+    }
+
+    /// Whether the thing to watch is a message that leaves, rather than one that arrives.
+    pub fn is_about_sending(&self) -> bool {
+        use What::*;
+        let rejects = matches!(
+            self,
+            RejectsOldLeader { .. } | RejectsGap { .. } | RejectsConflict { .. }
+        );
+        let asks = matches!(
+            self,
+            Campaigns { .. } | Without(_, Deed::Campaigns) | AsksForPreVotes | ChecksLeadership
+        );
+        let is_request = matches!(self, Writes | Reads { .. } | Retries | IsAsked(_));
+        rejects
+            || asks
+            || is_request
+            || matches!(
+                self,
+                Votes { .. } | Denies(_) | Replicates | GoesBack { .. } | SendsSnapshot | Without(_, Deed::Other)
+            )
+    }
+
+    /// Whether both are of the same kind, whatever their terms and indexes are.
+    pub fn is_like(&self, other: &What) -> bool {
+        match (self, other) {
+            (What::Campaigns { after, .. }, What::Campaigns { after: other, .. }) => after == other,
+            (What::Appends(_) | What::Commits(_) | What::Denies(_) | What::Without(..), _) => self == other,
+            _ => discriminant(self) == discriminant(other),
+        }
+    }
+}
+
+impl Happening {
+    pub fn weight(&self) -> Weight {
+        match self.violates {
+            Some(_) => Weight::Essential,
+            None => self.what.weight(),
+        }
+    }
+
+    /// Whether a picture with these layers shows it. Messages do not count, because the log table has none.
+    pub fn is_visible(&self, layers: Layers) -> bool {
+        use What::*;
+        let needed_layer = match self.what {
+            LinkTakes(_) | Sets(_) | AreLost => Some(Layer::Links),
+            HearsHeartbeat => Some(Layer::Heartbeats),
+            Votes { .. } | Denies(_) | IgnoresOutsider => Some(Layer::Elections),
+            Commits(_) | CommitsWithNoOp | HoldsCommit => Some(Layer::Commits),
+            _ => None,
+        };
+        self.actors().all(|actor| layers.shows_actor(actor)) && needed_layer.is_none_or(|layer| layers.has(layer))
+    }
+
+    /// Whether one sentence can tell both without claiming anything that has not happened.
+    pub fn can_join(&self, other: &Happening) -> bool {
+        if let (What::Links(_), What::Links(_)) = (&self.what, &other.what) {
+            return true;
+        }
+        // Each client has its own request, so the two lists grow together.
+        let pairs_things = matches!(self.what, What::Writes | What::ConfirmsWrites);
+        let differences = [
+            self.who != other.who,
+            self.whom != other.whom,
+            self.things != other.things && !pairs_things,
+        ];
+        let has_one_subject = self.what.is_victory()
+            || matches!(
+                self.what,
+                What::StepsDown { .. } | What::Commits(_) | What::Replicates | What::Answers(_)
+            );
+        self.what == other.what
+            && self.violates == other.violates
+            && differences.into_iter().filter(|&differs| differs).count() <= 1
+            && !(has_one_subject && self.who != other.who)
+    }
+
+    /// Adds a later happening for which [`Happening::can_join`] is true.
+    pub fn join(&mut self, later: &Happening) {
+        if let (What::Links(links), What::Links(later_links)) = (&mut self.what, &later.what) {
+            links.add(later_links);
+        }
+        add_missing(&mut self.who, &later.who);
+        add_missing(&mut self.whom, &later.whom);
+        add_missing(&mut self.things, &later.things);
+        add_missing(&mut self.entries, &later.entries);
+        self.who.sort_unstable();
+        self.whom.sort_unstable();
+    }
+
+    /// Everyone that its line names.
+    pub fn actors(&self) -> impl Iterator<Item = Actor> {
+        let linked = match &self.what {
+            What::Links(links) => links.named_servers(),
+            _ => Vec::new(),
+        };
+        let parties = self.who.iter().chain(&self.whom).copied();
+        parties.chain(linked.into_iter().map(Actor::Server))
+    }
+
+    /// What its line points at.
+    pub fn targets(&self) -> impl Iterator<Item = Target> {
+        let actors = self.actors().filter_map(|actor| match actor {
+            Actor::Server(server) => Some(Target::Server(server)),
+            Actor::Client(client) => Some(Target::Client(client)),
+            Actor::Operator | Actor::Cluster => None,
+        });
+        actors.chain(self.entries.iter().copied())
+    }
+}
+
+fn add_missing<T: Clone + PartialEq>(list: &mut Vec<T>, more: &[T]) {
+    for item in more {
+        if !list.contains(item) {
+            list.push(item.clone());
+        }
+    }
+}

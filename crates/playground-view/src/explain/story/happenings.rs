@@ -1,0 +1,216 @@
+//! Finds the [`Happening`] of a step. A violated guarantee comes first, then the effect of a rule that is off, and then
+//! the weightiest of the step's events. `actions` and `decisions` read the single events.
+
+mod actions;
+mod decisions;
+
+use playground_model::{Actor, Target, label};
+use playground_text::{Text, story};
+use raft_core::{Index, NodeId, Payload, Reason, Rule};
+use raft_sim::{Command, Event, EventKind, Fact, MessageId, Property, Violation};
+
+use super::step::StepContext;
+use crate::explain::happening::{Answer, Deed, Happening, Load, What};
+use crate::queries::shows_only_terms;
+
+/// More entries than this are given by their indexes.
+const NAMED_ENTRIES_MAX: usize = 3;
+
+impl StepContext<'_> {
+    pub(super) fn happening(&self) -> Option<Happening> {
+        // Of equal weights, `max_by_key` takes the last, and the first should win.
+        let candidates = self.events.iter().rev().filter_map(|event| self.happening_of(event));
+        let ordinary = candidates.max_by_key(Happening::weight);
+        let violation = self.events.iter().find_map(|event| match &event.kind {
+            EventKind::Violated(violation) => Some(violation),
+            _ => None,
+        });
+        let happening = match (violation, self.effect_of_missing_rule().or(ordinary)) {
+            (Some(violation), happening) => self.with_violation(violation, happening),
+            (None, happening) => happening?,
+        };
+        Some(Happening {
+            message: self.message().map(|message| message.0),
+            ..happening
+        })
+    }
+
+    fn happening_of(&self, event: &Event) -> Option<Happening> {
+        match (&event.kind, event.server) {
+            (EventKind::Because(reason), Some(server)) => self.decision(server, reason),
+            _ => self.action(event).or_else(|| self.exchange(event)),
+        }
+    }
+
+    /// A happening of this step without any details.
+    fn happens(&self, what: What, who: impl IntoIterator<Item = Actor>) -> Happening {
+        Happening {
+            what,
+            who: who.into_iter().collect(),
+            whom: Vec::new(),
+            things: Vec::new(),
+            entries: Vec::new(),
+            violates: None,
+            moment: self.timeline.moment(),
+            message: None,
+        }
+    }
+
+    fn between(&self, what: What, who: Actor, whom: Actor) -> Happening {
+        Happening {
+            whom: vec![whom],
+            ..self.happens(what, [who])
+        }
+    }
+
+    fn message(&self) -> Option<MessageId> {
+        let first = self.events.first()?;
+        match first.kind {
+            EventKind::Delivered { message, .. }
+            | EventKind::RequestDelivered { message, .. }
+            | EventKind::RequestLost { message, .. }
+            | EventKind::AnswerLost { message, .. }
+            | EventKind::Lost { message, .. }
+            | EventKind::Commanded(Command::Delay { message, .. } | Command::Duplicate { message }) => Some(message),
+            // A client's events name the answer only through their cause.
+            EventKind::Returned { .. } | EventKind::TurnedAway { .. } => {
+                match self.timeline.event(first.cause?)?.kind {
+                    EventKind::Answered { message, .. } | EventKind::Duplicated { message, .. } => Some(message),
+                    _ => None,
+                }
+            }
+            _ => None,
+        }
+    }
+
+    fn effect_of_missing_rule(&self) -> Option<Happening> {
+        let (server, rule) = self.events.iter().find_map(|event| {
+            let rule = event.missing_rule.or_else(|| self.missing_deduplication(event))?;
+            Some((event.server?, rule))
+        })?;
+        let deeds = self.reasons(server).filter_map(|reason| match reason {
+            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } => Some(Deed::Campaigns),
+            Reason::Elected { .. } => Some(Deed::Wins),
+            Reason::MajorityMatched { .. } => Some(Deed::Commits),
+            _ => None,
+        });
+        let deed = deeds.last().unwrap_or(Deed::Other);
+        // An unsaved vote does no harm until the server gives it to a second candidate, so its line names each.
+        let candidates = self.reasons(server).filter_map(|reason| match reason {
+            Reason::VoteGranted { to, .. } if rule == Rule::PersistVote => Some(Actor::Server(to.0)),
+            _ => None,
+        });
+        Some(Happening {
+            whom: candidates.collect(),
+            ..self.happens(What::Without(rule, deed), [Actor::Server(server.0)])
+        })
+    }
+
+    /// This rule belongs to the state machine, so the node's events do not name it.
+    fn missing_deduplication(&self, event: &Event) -> Option<Rule> {
+        let rule = self.if_disabled(Rule::DeduplicateRetries)?;
+        let EventKind::Because(Reason::MajorityMatched { index, .. }) = event.kind else {
+            return None;
+        };
+        let server = event.server?;
+        label::original(index, |index| self.world().entry(server, index)).map(|_| rule)
+    }
+
+    /// Words a violation as the event that the reader sees, if there is such a wording.
+    fn with_violation(&self, violation: &Violation, happening: Option<Happening>) -> Happening {
+        let actor = self.events.first().and_then(|event| event.server);
+        let has_decided =
+            |is_wanted: fn(&Reason) -> bool| actor.is_some_and(|actor| self.reasons(actor).any(is_wanted));
+        let has_won = has_decided(|reason| matches!(reason, Reason::Elected { .. }));
+        let has_committed = has_decided(|reason| matches!(reason, Reason::MajorityMatched { .. }));
+        let who = actor.map(|server| Actor::Server(server.0));
+
+        match (violation.facts, happening) {
+            (
+                [Fact::Leads { .. }, Fact::Leads { term, .. }],
+                Some(Happening {
+                    what: What::Wins { .. },
+                    ..
+                }),
+            ) => self.happens(What::SecondLeader { term: term.0 }, who),
+            ([Fact::Committed { index, term, .. }, Fact::Lacks { server, .. }], _) if has_won || has_committed => {
+                let mut copies = self
+                    .world()
+                    .servers()
+                    .iter()
+                    .filter_map(|server| server.log().get(index));
+                let write = copies.find(|entry| entry.term == term && matches!(entry.payload, Payload::Command(_)));
+                let named = write.filter(|_| !shows_only_terms(self.world()));
+                let lacking = Happening {
+                    things: vec![story::entry(label::entries_name(named, index, index))],
+                    entries: vec![Target::Index(index.0)],
+                    ..self.happens(What::WinsWithout, who)
+                };
+                if has_won {
+                    return lacking;
+                }
+                Happening {
+                    what: What::CommitsPastLeader,
+                    whom: vec![Actor::Server(server.0)],
+                    ..lacking
+                }
+            }
+            (
+                _,
+                Some(
+                    answer @ Happening {
+                        what: What::Answers(_), ..
+                    },
+                ),
+            ) if violation.property == Property::Linearizability => Happening {
+                what: What::Answers(Answer::Wrong),
+                ..answer
+            },
+            (_, Some(happening)) => Happening {
+                violates: Some(violation.property),
+                ..happening
+            },
+            (_, None) => {
+                let culprit = violation.server().map(|server| Actor::Server(server.0));
+                self.happens(What::Violates(violation.property), culprit)
+            }
+        }
+    }
+
+    /// The names of some entries in a server's log, and what they hold. No-ops and retries are named only if there is
+    /// nothing else.
+    fn entry_names(&self, server: NodeId, first: Index, last: Index) -> (Vec<Text>, Load) {
+        let mut writes = Vec::new();
+        let mut has_members = false;
+        let entry_at = |index| self.world().entry(server, index);
+        for (index, entry) in (first.0..=last.0)
+            .map(Index)
+            .filter_map(|index| Some((index, entry_at(index)?)))
+        {
+            match &entry.payload {
+                Payload::Command(command)
+                    if self.timeline.is_own(command.client) && label::original(index, entry_at).is_none() =>
+                {
+                    writes.push(story::entry(label::entry_name(entry)));
+                }
+                Payload::Configuration(_) => has_members = true,
+                Payload::Command(_) | Payload::NoOp => {}
+            }
+        }
+
+        let load = match (writes.is_empty(), has_members) {
+            (false, _) => Load::Writes,
+            (true, true) => Load::Members,
+            (true, false) => Load::Routine,
+        };
+
+        let names = if shows_only_terms(self.world()) && load == Load::Writes {
+            vec![story::entry(label::entries_name(None, first, last))]
+        } else if (1..=NAMED_ENTRIES_MAX).contains(&writes.len()) {
+            writes
+        } else {
+            vec![story::entry(self.entries_name(server, first, last))]
+        };
+        (names, load)
+    }
+}

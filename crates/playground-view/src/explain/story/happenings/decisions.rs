@@ -1,0 +1,225 @@
+//! The happenings that are a server's own decisions.
+
+use playground_model::{Actor, Role, Target, label};
+use playground_text::{Text, beats as words};
+use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceived};
+use raft_core::{Configuration, EntriesRejection, IgnoreReason, Index, NodeId, Payload, Reason, Term, VoteDenial};
+
+use super::super::replication::EntryRange;
+use super::super::step::StepContext;
+use crate::explain::happening::{Denial, Happening, Load, Prelude, What};
+use crate::queries::shows_only_terms;
+
+/// A line points at no more entries than this, which are the last ones.
+const POINTED_ENTRIES_MAX: u64 = 4;
+
+impl StepContext<'_> {
+    pub(super) fn decision(&self, server: NodeId, reason: &Reason) -> Option<Happening> {
+        let (what, whom) = match self.election_decision(server, reason) {
+            Some(decision) => decision,
+            None => match self.log_decision(server, reason) {
+                Some(happening) => return Some(happening),
+                None => self.other_decision(reason)?,
+            },
+        };
+        let things = match what {
+            What::StepsDown { .. } => self.deleted_entries(server),
+            _ => Vec::new(),
+        };
+        Some(Happening {
+            whom: Vec::from_iter(whom.map(|whom| Actor::Server(whom.0))),
+            things,
+            ..self.happens(what, [Actor::Server(server.0)])
+        })
+    }
+
+    /// What a server decides in an election, and about whom.
+    fn election_decision(&self, server: NodeId, reason: &Reason) -> Option<(What, Option<NodeId>)> {
+        let campaigns = |Term(term), after| (What::Campaigns { term, after }, None);
+        // A server that may not campaign asks for pre-votes only to learn whether it has been removed.
+        let may_campaign = |id| self.world().node_of(id).is_none_or(raft_core::Node::may_campaign);
+        Some(match *reason {
+            Reason::ElectionTimedOut { term, .. } => match self.role_before(server) {
+                Role::PreCandidate => campaigns(term, Prelude::PreVote),
+                Role::Candidate => campaigns(term, Prelude::FailedElection),
+                _ => campaigns(term, Prelude::Timeout),
+            },
+            Reason::ElectionDelayEnded { term, .. } => campaigns(term, Prelude::Wait),
+            TimeoutNowReceived { term, .. } => campaigns(term, Prelude::Transfer),
+            Reason::PreVoteBegan { .. } => (What::AsksForPreVotes, None),
+            Reason::HeartbeatTimedOut { term, .. } => (What::WaitsToCampaign { term: term.0 }, None),
+            Reason::ElectionPostponed => (What::CannotCampaign, None),
+            Reason::VoteGranted { to, .. } => (What::Votes { is_pre_vote: false }, Some(to)),
+            Reason::PreVoteGranted { to, .. } if may_campaign(to) => (What::Votes { is_pre_vote: true }, Some(to)),
+            Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } if may_campaign(to) => {
+                (What::Denies(denial(server, by)), Some(to))
+            }
+            Reason::Ignored {
+                from,
+                by: IgnoreReason::LeaderAlive { .. },
+            } => (What::Denies(Denial::LeaderAlive), Some(from)),
+            Reason::Ignored {
+                from,
+                by: IgnoreReason::UnknownServer,
+            } => (What::IgnoresOutsider, Some(from)),
+            Reason::Elected { term, votes, .. } => {
+                let is_joint = self.world().configuration(server).is_some_and(Configuration::is_joint);
+                let votes = (!is_joint).then_some(votes);
+                (What::Wins { term: term.0, votes }, None)
+            }
+            Reason::LeaderHeard {
+                leader,
+                was_candidate: true,
+                ..
+            } => (What::GivesWay, Some(leader)),
+            Reason::HigherTerm { theirs, .. } if self.role_before(server) == Role::Leader => {
+                (What::StepsDown { term: theirs.0 }, None)
+            }
+            Reason::QuorumLost { .. } => (What::LosesQuorum, None),
+            _ => return None,
+        })
+    }
+
+    /// A decision that adds, deletes, commits or applies entries.
+    fn log_decision(&self, server: NodeId, reason: &Reason) -> Option<Happening> {
+        let about = |first: Index, last: Index, what: &dyn Fn(Load) -> Option<What>| {
+            let (things, load) = self.entry_names(server, first, last);
+            let pointed = first.0.max((last.0 + 1).saturating_sub(POINTED_ENTRIES_MAX))..=last.0;
+            Some(Happening {
+                things,
+                entries: pointed
+                    .map(|index| Target::Entry {
+                        server: server.0,
+                        index,
+                    })
+                    .collect(),
+                ..self.happens(what(load)?, [Actor::Server(server.0)])
+            })
+        };
+        let is_retry = |index| {
+            let payload = self.payload(server, index, index);
+            let is_own = matches!(payload, Some(Payload::Command(command)) if self.timeline.is_own(command.client));
+            is_own && label::original(index, |index| self.world().entry(server, index)).is_some()
+        };
+        match *reason {
+            Reason::Appended { index, .. } => about(index, index, &|load| match load {
+                Load::Routine if is_retry(index) => Some(What::AppendsAgain),
+                Load::Writes => Some(What::Replicates),
+                Load::Members | Load::Routine => None,
+            }),
+            Reason::EntriesAccepted {
+                from,
+                matched,
+                appended: appended @ 1..,
+                truncated,
+            } => {
+                let appends = about(Index(matched.0 + 1 - appended), matched, &|load| {
+                    Some(What::Appends(load))
+                })?;
+                if truncated == 0 {
+                    return Some(appends);
+                }
+                Some(Happening {
+                    what: What::Overwrites,
+                    whom: vec![Actor::Server(from.0)],
+                    things: self.deleted_entries(server),
+                    ..appends
+                })
+            }
+            Reason::MajorityMatched { index, .. } => {
+                let ends_with_no_op = matches!(self.payload(server, index, index), Some(Payload::NoOp));
+                let is_joint = self.world().configuration(server).is_some_and(Configuration::is_joint);
+                let first = self.applied_range(server)?.first;
+                let last = if ends_with_no_op && first < index {
+                    index.previous()
+                } else {
+                    index
+                };
+                about(first, last, &|load| match load {
+                    _ if self.joint_before(server).is_some() && !is_joint => Some(What::LeavesJoint),
+                    Load::Writes if ends_with_no_op => Some(What::CommitsWithNoOp),
+                    load => Some(What::Commits(load)),
+                })
+            }
+            Reason::CommitHeld { index, .. } => about(index, index, &|load| {
+                (load == Load::Writes).then_some(What::HoldsCommit)
+            }),
+            Reason::CommitLearned { .. } => {
+                let EntryRange { first, last } = self.applied_range(server)?;
+                about(first, last, &|load| (load == Load::Writes).then_some(What::Applies))
+            }
+            _ => None,
+        }
+    }
+
+    fn other_decision(&self, reason: &Reason) -> Option<(What, Option<NodeId>)> {
+        Some(match *reason {
+            Reason::EntriesAccepted { from, appended: 0, .. } => (What::HearsHeartbeat, Some(from)),
+            Reason::EntriesRejected { from, by } => {
+                let what = match by {
+                    EntriesRejection::LowerTerm { mine, .. } => What::RejectsOldLeader { term: mine.0 },
+                    EntriesRejection::PreviousMissing { previous, .. } => What::RejectsGap {
+                        index: previous.index.0,
+                    },
+                    EntriesRejection::PreviousDiffers { previous, .. } => What::RejectsConflict {
+                        index: previous.index.0,
+                    },
+                };
+                (what, Some(from))
+            }
+            NextIndexDecreased { to, next_index } => (What::GoesBack { index: next_index.0 }, Some(to)),
+            Reason::Ignored {
+                by: IgnoreReason::OldTerm { theirs },
+                ..
+            } => (What::IgnoresOldMessage { term: theirs.0 }, None),
+
+            ReadIndexStarted { .. } => (What::ChecksLeadership, None),
+            Reason::ReadWaitsForCommit { .. } => (What::HoldsRead, None),
+            Reason::LeaseHolds { .. } => (What::UsesLease, None),
+
+            Reason::Removed { .. } => (What::Resigns, None),
+            Reason::RemovalReported { .. } => (What::LearnsRemoval, None),
+            Reason::TransferAbandoned { to } => (What::AbandonsTransfer, Some(to)),
+            Reason::Compacted { last, .. } => {
+                let what = What::TakesSnapshot {
+                    index: last.index.0,
+                    is_ordered: self.command().is_some(),
+                };
+                (what, None)
+            }
+            Reason::SnapshotNeeded { to, .. } => (What::SendsSnapshot, Some(to)),
+            Reason::SnapshotInstalled { last, .. } => (What::InstallsSnapshot { index: last.index.0 }, None),
+            _ => return None,
+        })
+    }
+
+    /// The names of the entries that a server deletes in this step, if they have short names.
+    fn deleted_entries(&self, server: NodeId) -> Vec<Text> {
+        let deleted = self.reasons(server).find_map(|reason| match *reason {
+            Reason::EntriesAccepted {
+                matched,
+                appended,
+                truncated: count @ 1..,
+                ..
+            } => Some((Index(matched.0 + 1 - appended), count)),
+            _ => None,
+        });
+        let Some((first, count)) = deleted else {
+            return Vec::new();
+        };
+        match self.deleted_entry_names(server, first, count) {
+            Some(names) if !shows_only_terms(self.world()) => names,
+            _ => vec![words::conflicting_entries()],
+        }
+    }
+}
+
+fn denial(server: NodeId, by: VoteDenial) -> Denial {
+    match by {
+        VoteDenial::LowerTerm { .. } => Denial::LowerTerm,
+        VoteDenial::AlreadyVoted { for_ } if for_ == server => Denial::Rival,
+        VoteDenial::AlreadyVoted { .. } => Denial::AlreadyVoted,
+        VoteDenial::LogBehind { .. } => Denial::LogBehind,
+        VoteDenial::LeaderAlive { .. } => Denial::LeaderAlive,
+    }
+}

@@ -1,0 +1,56 @@
+//! Finds the messages that belong to a happening: those that bring it about, and those that it sends.
+
+use playground_model::{Actor, MessageKind};
+use playground_view::explain::happening::Happening;
+
+/// A message's whole way, in a simulated cluster.
+#[derive(Clone, Debug)]
+pub struct Flight {
+    pub id: u64,
+    pub kind: MessageKind,
+    pub sender: Actor,
+    pub receiver: Actor,
+    pub from_us: u64,
+    pub to_us: u64,
+    pub is_lost: bool,
+    /// The step that decided to send it. The message itself may have waited for the disk since.
+    pub decided_at_step: Option<u64>,
+}
+
+/// The message whose arrival is the happening, or that the happening is about.
+pub(super) fn cause<'a>(flights: &'a [Flight], happening: &Happening) -> Option<&'a Flight> {
+    flights.iter().find(|flight| Some(flight.id) == happening.message)
+}
+
+/// The messages that a happening sends, if they are the thing to watch.
+pub(super) fn sent<'a>(flights: &'a [Flight], happening: &Happening) -> impl Iterator<Item = &'a Flight> {
+    let step = happening.what.is_about_sending().then_some(happening.moment.step);
+    flights
+        .iter()
+        .filter(move |flight| step.is_some() && flight.decided_at_step == step)
+}
+
+/// The IDs of all the messages that belong to some happenings. With a cause come the rest of its broadcast, or the
+/// other replies of its kind.
+pub(super) fn related(flights: &[Flight], happenings: &[&Happening]) -> Vec<u64> {
+    let mut ids = Vec::new();
+    for happening in happenings {
+        ids.extend(sent(flights, happening).map(|flight| flight.id));
+        let Some(cause) = cause(flights, happening) else {
+            continue;
+        };
+        let is_sibling = |flight: &&Flight| {
+            if cause.kind.is_reply() {
+                (flight.kind, flight.receiver) == (cause.kind, cause.receiver)
+                    && flight.from_us <= cause.to_us
+                    && cause.from_us <= flight.to_us
+            } else {
+                (flight.kind, flight.sender, flight.from_us) == (cause.kind, cause.sender, cause.from_us)
+            }
+        };
+        ids.extend(flights.iter().filter(is_sibling).map(|flight| flight.id));
+    }
+    ids.sort_unstable();
+    ids.dedup();
+    ids
+}
