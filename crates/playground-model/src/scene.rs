@@ -170,10 +170,15 @@ impl Scene {
         if is_at_stop { self.current_stop() } else { None }
     }
 
-    /// Whether the caption on screen is a question. The picture then holds back its verdicts, which would often be the
-    /// answer.
-    pub fn is_asking(&self) -> bool {
-        self.current_stop().is_some_and(|stop| stop.is_question)
+    /// Whether the picture holds back its verdicts, which would often answer the question on screen or the one that
+    /// the example is playing toward. They are shown if the same step also answers the previous question.
+    pub fn withholds_verdicts(&self) -> bool {
+        let leads_to_question = |open: &OpenExample| {
+            let is_question = |nth: usize| open.example.stops.get(nth).is_some_and(|stop| stop.is_question);
+            let answers_previous = open.reached.checked_sub(1).is_some_and(is_question);
+            open.is_running && !open.has_left && is_question(open.reached) && !answers_previous
+        };
+        self.current_stop().is_some_and(|stop| stop.is_question) || self.example.as_ref().is_some_and(leads_to_question)
     }
 
     /// The display options of the open example, or the defaults if none is open.

@@ -25,8 +25,10 @@ impl Layers {
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
         let layers = self.for_scene(scene);
         // Avoid the copy if there is nothing to hide and nothing to add. A question can hide a tally.
-        let is_unchanged =
-            layers.has(Layers::DEFAULT) && !layers.has(Layer::Values) && scene.notes().is_empty() && !scene.is_asking();
+        let is_unchanged = layers.has(Layers::DEFAULT)
+            && !layers.has(Layer::Values)
+            && scene.notes().is_empty()
+            && !scene.withholds_verdicts();
         if is_unchanged {
             return Rc::clone(scene);
         }
@@ -110,7 +112,7 @@ impl Layers {
 fn gives_answer_away(leader: &ServerView, scene: &Scene) -> bool {
     let mut copies = scene.activity.copies.iter();
     let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
-    is_stranded && scene.is_asking()
+    is_stranded && scene.withholds_verdicts()
 }
 
 fn hide_details(server: &mut ServerView) {

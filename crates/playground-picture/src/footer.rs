@@ -93,7 +93,7 @@ impl Picture {
     /// The warning as one line, worded to fit `width_max`. Returns `None` if there is a majority or the warning's layer
     /// is off, and while the reader is asked a question, which the warning might answer.
     fn warning_glyph(&self, scene: &Scene, width_max: f64) -> Option<Glyph> {
-        let is_shown = self.layers.has(Layer::Quorum) && !scene.is_asking();
+        let is_shown = self.layers.has(Layer::Quorum) && !scene.withholds_verdicts();
         let quorum = scene.situation.quorum?;
         if !is_shown || quorum.is_met() {
             return None;
@@ -108,7 +108,7 @@ impl Picture {
     /// The status line's text about the voters, if it is shown. If the count is one server's view, it names the server.
     pub fn voters_line(&self, scene: &Scene) -> Option<Text> {
         // The line would give away the answer if the reader is asked whether the remaining servers are enough.
-        let is_spoiler = scene.is_asking() && scene.situation.shortage.is_some();
+        let is_spoiler = scene.withholds_verdicts() && scene.situation.shortage.is_some();
         if !shows_voters(scene, self.layers) || is_spoiler {
             return None;
         }
