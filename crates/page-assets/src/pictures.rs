@@ -34,7 +34,7 @@ const SIZE: (f64, f64) = (560.0, 500.0);
 /// The real time that one frame of playback stands for.
 const FRAME_US: u64 = 100_000;
 /// An `--until` command must reach its goal within this many frames, so that a reader does not wait too long.
-const FRAMES_MAX: usize = 300;
+const FRAMES_MAX: usize = 450;
 
 /// The name and content of each picture.
 pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
