@@ -51,7 +51,7 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
   await expect(first).toBeFocused();
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
-  await expect(guide(playground)).toContainText("The network splits");
+  await expect(guide(playground)).toContainText("on the minority side");
   await expect(playground.button(t("controls.play"))).toBeVisible();
   await expect(playground.host.locator(".highlights > [stroke]")).toHaveCount(1);
 
@@ -64,7 +64,7 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
 
   // The reader can go back, or jump to the last step, which answers the question from the search.
   await guideButton(playground, t("examples.back")).click();
-  await expect(guide(playground)).toContainText("The network splits");
+  await expect(guide(playground)).toContainText("on the minority side");
   await guideButton(playground, t("examples.step_of", 4, 4)).click();
   await expect(guide(playground)).toContainText(/Can there be two leaders.*? Yes, but never in the same term/);
 
@@ -79,7 +79,7 @@ test("a question leads to an example, which plays in steps", async ({ page }) =>
 
 isolated("a link leads to a step, in the language of the reader who opens it", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html#example=split-vote&step=2");
-  await expect(guide(playground)).toContainText("Two votes each, but it takes three to win.");
+  await expect(guide(playground)).toContainText("two votes each, but it takes three to win.");
   await playground.button(t("controls.other_language")).click();
   await expect(guide(playground)).toContainText("各得两票，而过半要三票");
   await playground.hurry();
@@ -102,7 +102,7 @@ isolated("a link to a moment between captions keeps the step and the time", asyn
 
   await other.hurry();
   await guideButton(other, t("examples.show_answer")).click();
-  await expect(guide(other)).toContainText("Its client has to retry.");
+  await expect(guide(other)).toContainText("its client has to retry.");
 });
 
 test("a search without results offers the chapters", async ({ page }) => {

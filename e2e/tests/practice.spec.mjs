@@ -31,7 +31,7 @@ test("a guess resumes playback and gets its answer, in an example and in a live 
   await playground.hurry();
   const choices = playground.host.getByRole("group", { name: t("practice.your_guess") });
   await choices.getByRole("button", { name: "S1" }).click();
-  await expect(panel(playground)).toContainText(inOrder(t("practice.wrong", "S1", "Nobody"), "Two votes each"));
+  await expect(panel(playground)).toContainText(inOrder(t("practice.wrong", "S1", "Nobody"), "two votes each"));
 
   // Leave the example, and turn on questions for the live cluster.
   await playground.button(t("examples.step_of", 3, 3)).click();

@@ -102,7 +102,7 @@ impl Picture {
     }
 
     /// Whether the picture is too small or too busy to show words on a message. Log entries and clients' requests
-    /// are the last to lose their words, and so are the answers and refusals that the subtitle is about.
+    /// are the last to lose their words, and so are the answers and refusals that the reader has time for.
     fn is_sign(&self, scene: &Scene, message: &MessageView) -> bool {
         use MessageKind as M;
         let is_small = self.ring.detail < Detail::Compact;
@@ -110,9 +110,20 @@ impl Picture {
             return true;
         }
         let is_in_focus = || scene.focus().is_some_and(|focus| focus.includes(message));
+        // Refusals converge on their receiver, where there is room to give each reason only once.
+        let is_like = |other: &&MessageView| other.to == message.to && other.cargo == message.cargo;
+        let is_shown = |other: &&MessageView| scene.focus().is_none_or(|focus| focus.includes(other));
+        let is_first = || {
+            scene
+                .in_flight()
+                .filter(is_shown)
+                .find(is_like)
+                .is_none_or(|first| first.id == message.id)
+        };
         match message.kind {
             M::Entries(_) | M::Request => false,
-            kind if (kind == M::Answer || kind.is_refusal()) && is_in_focus() => false,
+            M::Answer if is_in_focus() => false,
+            kind if kind.is_refusal() && (is_in_focus() || !scene.playing) && is_first() => false,
             // These words can be spared, because the client displays the answer once it arrives.
             M::Answer | M::RequestRejected => is_small,
             _ => !self.ring.has_words(),

@@ -58,7 +58,7 @@ crate::texts! {
     written(write: &str) = "{write} written", "{write} 已写入";
     no_value(key: &str) = "no {key}", "没有 {key}";
     not_as_expected = "not as expected", "与预期不符";
-    set_voters(servers: Vec<Text>) = "make {servers} the voters", "把投票成员换成 {servers}";
+    set_voters(servers: Vec<Text>) = "change the voters to {servers}", "把投票成员换成 {servers}";
     late_answer = "answer", "响应";
     try_at(leader) = "redirect to {leader:name}", "重定向到 {leader:name}";
     not_the_leader = "not the leader", "不是 Leader";

@@ -250,7 +250,7 @@ pub struct Block {
 
 impl Block {
     /// Whether each `narrate` line is about the instructions below it instead of those above it. That is so if the
-    /// block begins with such a line, and the last one is followed by an instruction.
+    /// first line has nothing above it to be about, not even a `when`, and an instruction follows the last one.
     fn announces_instructions(&self, position: usize) -> bool {
         let is_caption = |(.., action): &(usize, String, ScriptAction)| matches!(action, ScriptAction::Say(_));
         let first = self.actions[..position]
@@ -265,7 +265,8 @@ impl Block {
                 _ => None,
             })
             .collect();
-        matches!(are_lines[..], [true, .., false])
+        let follows_event = first == 0 && matches!(self.when, When::Until(_));
+        !follows_event && matches!(are_lines[..], [true, .., false])
     }
 
     /// The block's captions, each with its line number.

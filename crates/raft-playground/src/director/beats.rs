@@ -158,7 +158,12 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
         } else {
             draft.last
         };
-        let limits = [next.map(|next| next.before), outdated.map(just_before), Some(stop)];
+        let limits = [
+            next.map(|next| next.before),
+            outdated.map(just_before),
+            next_at_same_instant(draft, footage).map(just_before),
+            Some(stop),
+        ];
         let rest = limits
             .into_iter()
             .flatten()
@@ -177,6 +182,13 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
         earliest = rest;
     }
     beats
+}
+
+/// What else happens at the instant of an action, such as an election that the script starts right after a crash.
+fn next_at_same_instant(draft: &Draft, footage: &Footage) -> Option<Moment> {
+    let own = footage.happenings_after(draft.before).first()?;
+    let next = footage.happenings_after(draft.last).first()?;
+    (own.what.changes_cluster() && next.moment.at == own.moment.at).then_some(next.moment)
 }
 
 /// The next action, or else the next change of role among the servers that the line is about.

@@ -1,7 +1,7 @@
 //! What there is to see in a stretch of a history, whether it is simulated or a trace.
 
 use playground_model::{Actor, Layer, Layers, MessageKind, StoryKind};
-use playground_view::explain::happening::Happening;
+use playground_view::explain::happening::{Happening, What};
 use raft_sim::{Instant, Moment};
 
 use super::flights::Flight;
@@ -87,6 +87,21 @@ impl Footage {
 
     pub(super) fn happenings_after(&self, moment: Moment) -> &[Happening] {
         &self.happenings[self.happenings.partition_point(|happening| happening.moment <= moment)..]
+    }
+
+    /// The step whose event a script has waited for, if it went on after `step`. The messages that a `drop every`
+    /// catches are dropped in between.
+    pub(super) fn awaited_step(&self, mut step: u64) -> u64 {
+        let until = self
+            .happenings
+            .partition_point(|happening| happening.moment.step <= step);
+        for happening in self.happenings[..until].iter().rev() {
+            if happening.moment.step != step || !matches!(happening.what, What::IsDropped { .. }) {
+                break;
+            }
+            step -= 1;
+        }
+        step
     }
 
     /// When the cluster has settled: a glance into the first gap in the news, from `us` on, that exceeds `quiet_us`.

@@ -160,6 +160,7 @@ impl Session {
         }
         if page_goal == Some(stop) {
             self.stop_condition.reach();
+            self.bench.playhead.drop_film();
         }
         self.bench.scenes.invalidate_all();
         true

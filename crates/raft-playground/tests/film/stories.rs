@@ -107,6 +107,18 @@ fn a_line_can_come_before_or_after_its_instruction() {
 }
 
 #[test]
+fn a_line_below_a_when_is_about_the_awaited_event() {
+    let viewing = watch_script(
+        "at 10 ms: drop every entries from S1 to S3\n  write x=1\n\
+         when S1 logged x=1\n  narrate: S1 appends x=1.\n  crash S2\n+1 ms: say: Done.",
+    );
+    let shown = viewing.lines[0].scenes.iter().filter(|scene| scene.focus().is_some());
+    let scenes: Vec<_> = shown.collect();
+    assert!(scenes[0].logs[0].last_index() < scenes[scenes.len() - 1].logs[0].last_index());
+    assert!(scenes.iter().all(|scene| scene.situation.down.is_empty()));
+}
+
+#[test]
 fn an_election_that_only_sets_the_stage_is_skipped() {
     let opened = |id: &str| {
         let mut session = Session::new(1);

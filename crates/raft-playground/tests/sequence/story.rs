@@ -121,7 +121,11 @@ fn a_leader_counts_both_groups_of_a_joint_configuration() {
     let refusal = "S1 to operator: refuses: a change is pending";
     assert_in_order(
         &rows,
-        &["make S1, S4 and S5 the voters", refusal, "3 of 3 old voters, 2 needed"],
+        &[
+            "change the voters to S1, S4 and S5",
+            refusal,
+            "3 of 3 old voters, 2 needed",
+        ],
     );
     assert_in_order(&rows, &["1 of 3 new voters, 2 needed"]);
 }

@@ -23,14 +23,18 @@ pub(super) fn drafts(footage: &Footage, narration: &[Narration], stop: Moment, l
         }
         let told = drafts.last().map_or(footage.from, |previous| previous.last);
 
-        let has_event = line.step > told.step && footage.time_of_step(line.step) == Some(at);
+        let awaited = Moment {
+            step: footage.awaited_step(line.step),
+            at,
+        };
+        let has_event = awaited.step > told.step && footage.time_of_step(awaited.step) == Some(at);
         let (before, lead_us) = if line.from_step.max(told.step) < line.step {
             let step = line.from_step.max(told.step);
             (Moment { step, at }, line.us)
         } else if has_event {
-            let event = footage.happenings_after(just_before(moment)).first();
-            let event = event.filter(|event| event.moment == moment);
-            (just_before(moment), lead_us(event, at, footage))
+            let event = footage.happenings_after(just_before(awaited)).first();
+            let event = event.filter(|event| event.moment == awaited);
+            (just_before(awaited), lead_us(event, at, footage))
         } else {
             (moment, line.us)
         };

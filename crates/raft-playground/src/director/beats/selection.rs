@@ -39,6 +39,7 @@ pub(super) fn main_groups<'a>(
     count_max: usize,
 ) -> Vec<Group<'a>> {
     let groups = groups(footage, stop, layers);
+    let awaited_steps: Vec<u64> = awaited_steps.iter().map(|&step| footage.awaited_step(step)).collect();
     let is_awaited = |group: &Group| {
         group
             .iter()
