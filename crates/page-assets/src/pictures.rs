@@ -159,18 +159,16 @@ mod tests {
     /// Only Chinese courses teach the two-stage election.
     const CHINESE_ONLY: &str = "stages";
 
-    /// The figures that both tutorials share, without their translated titles.
+    /// The figures that both tutorials share, without their translated texts.
     fn figures(html: &str) -> Vec<Figure> {
-        let without_title = |mut figure: Figure| {
+        let is_text = |line: &str| ["title:", "narrate:", "旁白:"].iter().any(|key| line.starts_with(key));
+        let without_texts = |mut figure: Figure| {
             let lines = figure.scenario.lines().map(str::trim);
-            figure.scenario = lines
-                .filter(|line| !line.starts_with("title:"))
-                .collect::<Vec<_>>()
-                .join("\n");
+            figure.scenario = lines.filter(|line| !is_text(line)).collect::<Vec<_>>().join("\n");
             figure
         };
         let shared = markup::figures(html).filter(|figure| figure.id != CHINESE_ONLY);
-        shared.map(without_title).collect()
+        shared.map(without_texts).collect()
     }
 
     /// All values of an attribute on the page, except in the Chinese-only scene.
@@ -192,13 +190,15 @@ mod tests {
         values
     }
 
-    /// The layers that a section's figures show. The log table counts as one too.
+    /// The layers that a section's figures show. The log table counts as one too, and a write on its way counts as
+    /// one, whether a client or the leader has sent it.
     fn layers_in(section: &str) -> Vec<&str> {
         let layer_lists = values(section, "layers");
         let part_lists = values(section, "show");
         assert_eq!(layer_lists.len(), part_lists.len(), "every figure names its layers");
 
         let mut layers: Vec<&str> = layer_lists.into_iter().flat_map(|list| list.split(' ')).collect();
+        layers.retain(|&layer| layer != "requests");
         if part_lists.iter().any(|parts| parts.contains("logs")) {
             layers.push("logs");
         }
