@@ -248,25 +248,44 @@ pub struct Block {
     pub actions: Vec<(usize, String, ScriptAction)>,
 }
 
+/// Whether a line of narration speaks of the crash or the restart that an instruction orders.
+fn names_fault(line: &LocalizedText, instruction: &str) -> bool {
+    let faults = [("crash", "宕机"), ("restart", "重启")];
+    let is_named = |en, zh| line.en.to_lowercase().contains(en) || line.zh.contains(zh);
+    faults
+        .into_iter()
+        .any(|(en, zh)| instruction.starts_with(en) && is_named(en, zh))
+}
+
 impl Block {
-    /// Whether each `narrate` line is about the instructions below it instead of those above it. That is so if the
-    /// first line has nothing above it to be about, not even a `when`, and an instruction follows the last one.
+    /// Whether the `narrate` line at or above `position` is about the instructions below it instead of what is above.
+    /// From the first line that has nothing above it, or that names the fault below it, all lines announce. That
+    /// needs an instruction after the last of them.
     fn announces_instructions(&self, position: usize) -> bool {
         let is_caption = |(.., action): &(usize, String, ScriptAction)| matches!(action, ScriptAction::Say(_));
-        let first = self.actions[..position]
-            .iter()
-            .rposition(is_caption)
-            .map_or(0, |caption| caption + 1);
-        let until_caption = self.actions[first..].iter().take_while(|action| !is_caption(action));
-        let are_lines: Vec<bool> = until_caption
-            .filter_map(|(.., action)| match action {
-                ScriptAction::Narrate(_) => Some(true),
-                ScriptAction::Do(_) => Some(false),
-                _ => None,
-            })
+        let caption_above = self.actions[..position].iter().rposition(is_caption);
+        let first = caption_above.map_or(0, |caption| caption + 1);
+        let stretch: Vec<_> = (first..)
+            .zip(self.actions[first..].iter().take_while(|action| !is_caption(action)))
+            .filter(|(_, (.., action))| matches!(action, ScriptAction::Narrate(_) | ScriptAction::Do(_)))
             .collect();
-        let follows_event = first == 0 && matches!(self.when, When::Until(_));
-        !follows_event && matches!(are_lines[..], [true, .., false])
+        if !matches!(stretch.last(), Some((_, (.., ScriptAction::Do(_))))) {
+            return false;
+        }
+
+        let mut has_subject = caption_above.is_none() && matches!(self.when, When::Until(_));
+        for pair in stretch.windows(2).take_while(|pair| pair[0].0 <= position) {
+            let [(_, (.., action)), (_, (_, below, _))] = pair else {
+                continue;
+            };
+            if let ScriptAction::Narrate(text) = action
+                && (!has_subject || names_fault(text, below))
+            {
+                return true;
+            }
+            has_subject = matches!(action, ScriptAction::Do(_));
+        }
+        false
     }
 
     /// The block's captions, each with its line number.

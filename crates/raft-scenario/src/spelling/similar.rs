@@ -36,6 +36,8 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("and", &["和", "且", "并且"]),
     ("elected", &["当选"]),
     ("say", &["caption"]),
+    ("narrate", &["narration", "narrator", "subtitle"]),
+    ("旁白", &["解说", "字幕"]),
     ("entry", &["index"]),
     ("acknowledgement", &["reply", "replies", "response", "ack"]),
     ("answer", &["reply", "replies", "response"]),
