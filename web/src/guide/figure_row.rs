@@ -17,6 +17,7 @@ use crate::menus::controls::{HEAL, PLAY_OR_PAUSE};
 use crate::ui::{Intent, Part, Ui};
 
 // SVG paths in a 16×16 box.
+const PLAY_ICON: &str = "M5 3.5V12.5L12.5 8Z";
 const PAUSE_ICON: &str = "M5.5 3.5V12.5M10.5 3.5V12.5";
 const FULL_PAGE_ICON: &str = "M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6";
 
@@ -102,7 +103,11 @@ pub(crate) fn view(props: &Props) -> Html {
                     </button>
                 }
                 if let Controls::Stops { open, playing: false, .. } = &props.controls {
-                    { example::replay_button(open, ui) }
+                    if open.is_at_stop {
+                        { example::replay_button(open, ui) }
+                    } else {
+                        { icon_button("icon plain", &controls::play(), PLAY_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }
+                    }
                 }
                 if matches!(props.controls, Controls::Stops { playing: true, .. }) {
                     { icon_button("icon plain pause", &controls::pause(), PAUSE_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }
