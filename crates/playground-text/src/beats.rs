@@ -34,6 +34,11 @@ crate::texts! {
     clock_jumps_back(who: List, us) = "The clock on {who} jumps back by {us:ms} ms.", "{who} 的时钟被拨慢 {us:ms} ms。";
     is_asked(who: List, request: Text) = "{who} is asked to {request}.", "{who} 收到请求：{request}。";
     refuses(who: List, request: Text) = "{who} refuses to {request}.", "{who} 拒绝{request}。";
+    refuses_because(who: List, request: Text, reason: Text) = "{who} refuses to {request}: {reason}.",
+        "{who} 拒绝{request}：{reason}。";
+    is_no_leader = "it is not the leader", "它不是 Leader";
+    change_is_pending = "one change at a time", "上一次变更还没完成";
+    no_op_is_pending = "its no-op must commit first", "它的空条目还没提交";
     nobody_can(request: Text) = "No leader is there to {request}.", "没有 Leader，无法{request}。";
 
     // What is done to the network and to the settings.

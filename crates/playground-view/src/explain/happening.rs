@@ -56,7 +56,8 @@ pub enum What {
     },
     /// An administrator's request, such as "remove S3".
     IsAsked(Text),
-    Refuses(Text),
+    /// The request, and the reason if it has a short form.
+    Refuses(Text, Option<Text>),
     Links(LinkChange),
     /// With the time that a message takes.
     LinkTakes(Text),
@@ -263,7 +264,7 @@ impl What {
                 self,
                 ClockJumps { .. }
                     | IsAsked(_)
-                    | Refuses(_)
+                    | Refuses(..)
                     | LinkTakes(_)
                     | SwitchesOptions { .. }
                     | SwitchesRules { .. }

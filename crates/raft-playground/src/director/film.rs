@@ -17,7 +17,7 @@ const NOTICE_US: u64 = 400_000;
 const POSE_US: u64 = 700_000;
 /// A step stands still for no more actions than this, apart from those that have a line.
 const POSES_MAX: usize = 8;
-/// A shorter gap between two lines would only be a flicker, so the second one begins early.
+/// A line would only flicker if it turned gray for a shorter gap than this, so it stays until the next one.
 const GAP_US_MIN: u64 = 700_000;
 /// In free play, a line stays for at least this long, and for no longer than `STALE_US`.
 pub(super) const GLIMPSE_US: u64 = 1_100_000;
@@ -89,7 +89,12 @@ impl Film {
             }
             let mut from_us = film.arrival_us(beat.from);
             if from_us < previous_end_us + GAP_US_MIN && film.holds_us_since(previous_end_us) == 0 {
-                from_us = previous_end_us;
+                let is_still_true = |line: &&mut Line| line.beat.outdated.is_none_or(|moment| moment > beat.from);
+                match film.lines.last_mut().filter(is_still_true) {
+                    Some(previous) => previous.past_us = from_us.cast_signed(),
+                    None if from_us < previous_end_us + NOTICE_US => from_us = previous_end_us,
+                    None => {}
+                }
             }
             if beat.from < beat.event {
                 film.hold(

@@ -35,7 +35,7 @@ fn a_step_without_any_time_in_it_is_still_played() {
     let mut session = at_stop("refused-change", 0);
     let from_us = session.now_us();
     let viewing = watch_after(&mut session, Action::NextStop);
-    assert_eq!(viewing.texts(), ["S2 refuses to remove S4."]);
+    assert_eq!(viewing.texts(), ["S2 refuses to remove S4: it is not the leader."]);
     assert_eq!(session.now_us(), from_us);
 }
 
@@ -116,6 +116,30 @@ fn a_line_below_a_when_is_about_the_awaited_event() {
     let scenes: Vec<_> = shown.collect();
     assert!(scenes[0].logs[0].last_index() < scenes[scenes.len() - 1].logs[0].last_index());
     assert!(scenes.iter().all(|scene| scene.situation.down.is_empty()));
+}
+
+#[test]
+fn a_line_below_a_when_can_announce_an_instruction() {
+    for lines in [
+        "narrate: Answered.\n  narrate: Down it goes.",
+        "narrate: Now the leader crashes.",
+    ] {
+        let viewing = watch_script(&format!(
+            "at 10 ms: write x=1 by c1 to S1\nwhen c1 was told x=1\n  {lines}\n  crash S1\n+1 ms: say: Done."
+        ));
+        let mut scenes = viewing.lines.last().unwrap().scenes.iter();
+        assert!(
+            scenes.any(|scene| scene.focus().is_some() && scene.situation.down == [1]),
+            "{lines}"
+        );
+    }
+}
+
+#[test]
+fn the_way_of_a_write_to_the_leader_has_no_gap() {
+    let viewing = watch_script("at 0 ms: crash S3\n+20 ms: write x=1 by c1 to S3\nwhen c1 was told x=1: say: Done.");
+    let texts = viewing.texts();
+    assert!(texts.iter().any(|text| text.contains("tries S1")), "{texts:?}");
 }
 
 #[test]

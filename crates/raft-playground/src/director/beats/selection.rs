@@ -134,6 +134,9 @@ fn weigh(groups: &[Group], nth: usize, is_awaited: bool, window_us: u64) -> Weig
             Weight::TurningPoint
         });
     }
+    if leads_to_leader(first, &groups[nth + 1..]) {
+        return Weight::TurningPoint;
+    }
     if begins_chapter(&first.what) || is_winning_campaign(first, &groups[nth + 1..]) {
         return weight;
     }
@@ -171,7 +174,15 @@ fn is_winning_campaign(campaign: &Happening, later: &[Group]) -> bool {
         .is_some_and(|next| next.what.is_victory())
 }
 
-/// How many earlier groups are of the same kind.  The last victory counts as the first.
+/// Whether this is the retry or the redirect by which a write finally reaches a leader.
+fn leads_to_leader(detour: &Happening, later: &[Group]) -> bool {
+    let is_detour = |what: &What| matches!(what, What::Retries | What::Redirects { .. });
+    let mut kinds = later.iter().map(|group| &group[0].what);
+    is_detour(&detour.what)
+        && kinds.find(|what| is_detour(what) || **what == What::Replicates) == Some(&What::Replicates)
+}
+
+/// How many earlier groups are of the same kind. The last victory counts as the first.
 fn earlier_likes(groups: &[Group], nth: usize) -> usize {
     const COUNTED_MAX: usize = 8;
     let what = &groups[nth][0].what;

@@ -95,7 +95,16 @@ impl StepContext<'_> {
             .map(|server| Actor::Server(server.0));
         match decision.map(|event| &event.kind) {
             Some(EventKind::Because(_)) => self.happens(What::IsAsked(request), server),
-            _ => self.happens(What::Refuses(request), server),
+            Some(EventKind::Refused { why }) => {
+                let reason = match why {
+                    Refusal::NotLeader { .. } => Some(words::is_no_leader()),
+                    Refusal::ChangeUnderWay { .. } => Some(words::change_is_pending()),
+                    Refusal::NothingCommittedInTerm => Some(words::no_op_is_pending()),
+                    _ => None,
+                };
+                self.happens(What::Refuses(request, reason), server)
+            }
+            _ => self.happens(What::Refuses(request, None), server),
         }
     }
 
