@@ -295,7 +295,7 @@ test("in WebKit a tab opens during the click", async () => {
 test("in WebKit an element opens an example at a step", async () => {
   await openPage("embed.html?example=split-vote%26step=2");
   await waitInPage(({ shadowRoot }) =>
-    shadowRoot.querySelector(".example, .caption > .now")?.textContent.includes("Two votes each"),
+    shadowRoot.querySelector(".example, .caption > .now")?.textContent.includes("two votes each"),
   );
 });
 
