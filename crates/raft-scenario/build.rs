@@ -12,6 +12,8 @@ struct Chapter {
     name: String,
     title: String,
     files: Vec<File>,
+    /// The title of each part, with the index of its first file.
+    parts: Vec<(usize, String)>,
 }
 
 struct File {
@@ -59,7 +61,7 @@ fn list_chapters(folder: &Path) -> Vec<Chapter> {
 
 /// The Rust code for one chapter. A course has no files of its own, so files are looked up in `all_paths`.
 fn generate_chapter(chapter: Chapter, folder: &Path, all_paths: &[PathBuf]) -> String {
-    let Chapter { name, title, mut files } = chapter;
+    let Chapter { name, title, mut files, parts } = chapter;
     let own_paths = paths_in(&folder.join(&name));
     let is_course = own_paths.is_empty();
 
@@ -70,10 +72,11 @@ fn generate_chapter(chapter: Chapter, folder: &Path, all_paths: &[PathBuf]) -> S
         }
     }
 
-    let (en, zh) = title.split_once('|').unwrap_or((&title, &title));
-    let en = en.trim();
-    let zh = zh.trim();
-    let mut code = format!("Chapter {{ is_course: {is_course}, en: {en:?}, zh: {zh:?}, scenarios: &[\n");
+    let mut code = format!("Chapter {{ is_course: {is_course}, {}, parts: &[", title_fields(&title));
+    for (first, title) in parts {
+        let _ = write!(code, "Part {{ first: {first}, {} }},", title_fields(&title));
+    }
+    code += "], scenarios: &[\n";
     for File { name: file, setting } in files {
         let Some(path) = all_paths.iter().find(|path| name_of(path) == file) else {
             println!("cargo::error=scenarios/contents.txt lists `{file}`, but there is no such scenario");
@@ -87,6 +90,12 @@ fn generate_chapter(chapter: Chapter, folder: &Path, all_paths: &[PathBuf]) -> S
         );
     }
     code + "]},\n"
+}
+
+/// The Rust code for a title such as `Roles | 角色`.
+fn title_fields(title: &str) -> String {
+    let (en, zh) = title.split_once('|').unwrap_or((title, title));
+    format!("en: {:?}, zh: {:?}", en.trim(), zh.trim())
 }
 
 /// Reads a scenario, and adds the setting to its header unless it is already there.
@@ -108,7 +117,8 @@ fn read_scenario(path: &Path, setting: Option<&str>) -> String {
     format!("{head}\n{setting}\n{script}")
 }
 
-/// An unindented line begins a chapter. An indented line is a setting if it has a colon, and otherwise a file's name.
+/// An unindented line begins a chapter. An indented line is a part's title if it has a number, a setting if it has a
+/// colon, and otherwise a file's name.
 fn parse_contents(contents: &str) -> Vec<Chapter> {
     let mut chapters: Vec<Chapter> = Vec::new();
     // The setting applies to the files below it.
@@ -123,7 +133,9 @@ fn parse_contents(contents: &str) -> Vec<Chapter> {
         }
         let chapter = chapters.last_mut().expect("a file stands below its chapter");
         let line = line.trim().to_owned();
-        if line.contains(':') {
+        if let Some((_number, title)) = line.split_once(". ") {
+            chapter.parts.push((chapter.files.len(), title.to_owned()));
+        } else if line.contains(':') {
             setting = Some(line);
         } else {
             let setting = setting.clone();
@@ -139,6 +151,7 @@ impl Chapter {
             name: name.to_owned(),
             title: title.to_owned(),
             files: Vec::new(),
+            parts: Vec::new(),
         }
     }
 }

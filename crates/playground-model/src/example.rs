@@ -30,7 +30,18 @@ pub struct Chapter {
     /// Whether the chapter is a course, which reuses examples from other chapters. The search indexes those examples
     /// only in their own chapters.
     pub is_course: bool,
+    /// The title of each part, with the index of its first example. Empty if the chapter is not divided.
+    pub parts: Vec<(usize, Rc<str>)>,
     pub examples: Vec<Rc<Example>>,
+}
+
+impl Chapter {
+    /// The title and the examples of each part.
+    pub fn parts(&self) -> impl Iterator<Item = (&str, &[Rc<Example>])> {
+        let ends = self.parts.iter().skip(1).map(|&(first, _)| first).chain([self.examples.len()]);
+        let parts = self.parts.iter().zip(ends);
+        parts.map(|((first, title), end)| (&**title, &self.examples[*first..end]))
+    }
 }
 
 /// Where the script behind an example's ID comes from.

@@ -98,6 +98,7 @@ mod tests {
         let chapter = Chapter {
             title: "选举".into(),
             is_course: false,
+            parts: Vec::new(),
             examples: vec![Rc::default()],
         };
         let library = Library::new(vec![chapter], "leader, 领导者");

@@ -20,8 +20,21 @@ pub struct Chapter {
     pub en: &'static str,
     /// The title in Chinese.
     pub zh: &'static str,
+    /// Empty if the chapter is not divided.
+    pub parts: &'static [Part],
     /// In the order in which they are best read.
     pub scenarios: &'static [Included],
+}
+
+/// A run of scenarios within a chapter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Part {
+    /// The index of its first scenario.
+    pub first: usize,
+    /// The title in English.
+    pub en: &'static str,
+    /// The title in Chinese.
+    pub zh: &'static str,
 }
 
 /// A built-in scenario.

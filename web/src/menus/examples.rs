@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{controls, examples as words, first_steps, practice, problems};
+use playground_text::{Lang, controls, examples as words, first_steps, practice, problems};
 use raft_playground::model::example::{Chapter, Example};
 use raft_playground::model::library::{Library, SearchHit};
 use raft_playground::session::Action;
@@ -86,6 +86,11 @@ fn on_search_key(event: &KeyboardEvent) {
 fn content(props: &Props, library: &Library) -> Html {
     let is_search = !props.query.trim().is_empty();
     let found = library.search(&props.query);
+    // The class follows a Chinese lecture, so that is what most Chinese readers have come for.
+    let mut chapters = Vec::from_iter(&library.chapters);
+    if props.ui.locale.lang == Lang::Zh {
+        chapters.sort_by_key(|chapter| !chapter.is_course);
+    }
     html! {
         <>
             <span class="unseen" aria-live="polite">
@@ -95,7 +100,7 @@ fn content(props: &Props, library: &Library) -> Html {
                 { search_results(props, &found) }
             }
             if found.is_empty() {
-                { for library.chapters.iter().enumerate().map(|(nth, chapter)| section(props, chapter, nth == 0)) }
+                { for chapters.iter().enumerate().map(|(nth, chapter)| section(props, chapter, nth == 0)) }
                 <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.locale)}>
                     { first_steps::comparison().text(props.ui.locale) }
                 </a>
@@ -123,7 +128,11 @@ fn section(props: &Props, chapter: &Chapter, starts_open: bool) -> Html {
     html! {
         <details name="chapter" open={starts_open}>
             <summary>{ chapter.title.to_string() }<small>{ count_label }</small></summary>
-            <>{ for examples.iter().map(|example| example_button(props, example, None)) }</>
+            if chapter.parts.is_empty() {
+                <>{ for examples.iter().map(|example| example_button(props, example, None)) }</>
+            } else {
+                <ol>{ for chapter.parts().map(|(title, examples)| part(props, title, examples)) }</ol>
+            }
             if is_puzzle_chapter {
                 <button
                     class="plain"
@@ -142,6 +151,16 @@ fn section(props: &Props, chapter: &Chapter, starts_open: bool) -> Html {
                 </button>
             }
         </details>
+    }
+}
+
+/// A numbered part of a chapter. The style sheet numbers its examples too.
+fn part(props: &Props, title: &str, examples: &[Rc<Example>]) -> Html {
+    html! {
+        <li>
+            <h3>{ title }</h3>
+            <>{ for examples.iter().map(|example| example_button(props, example, None)) }</>
+        </li>
     }
 }
 

@@ -52,10 +52,14 @@ fn build_library(examples_by_chapter: &[Vec<ExamplePerLanguage>], lang: Lang) ->
     // The translation is empty for English and Chinese.
     let [_page_texts, mut translation] = lang.translations();
     let chapters = CHAPTERS.iter().zip(examples_by_chapter).map(|(chapter, examples)| {
-        let title = if lang == Lang::Zh { chapter.zh } else { chapter.en };
+        let mut title = |en, zh| -> Rc<str> {
+            let built_in = if lang == Lang::Zh { zh } else { en };
+            translation.get(en).unwrap_or(built_in).into()
+        };
         let examples = examples.iter().map(|per_language| per_language[lang.index()].clone());
         Chapter {
-            title: translation.get(chapter.en).unwrap_or(title).into(),
+            title: title(chapter.en, chapter.zh),
+            parts: chapter.parts.iter().map(|part| (part.first, title(part.en, part.zh))).collect(),
             is_course: chapter.is_course,
             examples: examples.map(|example| translated(example, &mut translation)).collect(),
         }
