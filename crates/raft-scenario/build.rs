@@ -61,7 +61,12 @@ fn list_chapters(folder: &Path) -> Vec<Chapter> {
 
 /// The Rust code for one chapter. A course has no files of its own, so files are looked up in `all_paths`.
 fn generate_chapter(chapter: Chapter, folder: &Path, all_paths: &[PathBuf]) -> String {
-    let Chapter { name, title, mut files, parts } = chapter;
+    let Chapter {
+        name,
+        title,
+        mut files,
+        parts,
+    } = chapter;
     let own_paths = paths_in(&folder.join(&name));
     let is_course = own_paths.is_empty();
 

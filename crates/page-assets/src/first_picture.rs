@@ -21,6 +21,7 @@ pub(crate) fn draw(size: (f64, f64)) -> String {
             layers: Layers::DEFAULT,
             highlight: Highlight::default(),
             locale: lang.into(),
+            is_frame: false,
         };
         still.draw(&session.scene(), session.now_us())
     });

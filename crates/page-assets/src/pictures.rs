@@ -70,6 +70,7 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
         layers: Layers::parse(&figure.layers).map_err(|why| why.text(lang))?,
         highlight: highlight(figure, pictured_commands, lang)?,
         locale: lang.into(),
+        is_frame: false,
     };
     Ok(still.draw(&session.scene(), session.now_us()).to_string())
 }

@@ -19,13 +19,15 @@ pub struct Cast {
     pub names_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.
     pub is_busy: bool,
-    /// The symbols at and between the stops, in order.
+    /// The symbols at and between the stops, in the order of their appearance.
     pub symbols: Vec<Symbol>,
+    /// The step of the simulation from which each of `symbols` may be seen. Empty if the reader decides what happens.
+    pub symbol_steps: Vec<u64>,
     /// The symbols at each stop. Empty if the reader decides what happens.
     pub symbols_by_stop: Vec<Vec<Symbol>>,
 }
 
-/// A symbol that the picture's legend can explain. The variants are in the legend's order.
+/// A symbol that the picture's legend can explain. Symbols that appear together are listed in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Symbol {
     Committed,
@@ -93,5 +95,13 @@ impl Symbol {
             M::Snapshot => Symbol::Snapshot,
             M::Entries(_) | M::Request | M::Answer | M::RequestRejected => return None,
         })
+    }
+}
+
+impl Cast {
+    /// How many of the symbols have appeared by a step of the simulation.
+    pub fn symbols_seen(&self, step: u64) -> usize {
+        let upcoming = self.symbol_steps.iter().filter(|&&first| first > step);
+        self.symbols.len() - upcoming.count()
     }
 }

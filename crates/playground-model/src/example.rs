@@ -38,7 +38,12 @@ pub struct Chapter {
 impl Chapter {
     /// The title and the examples of each part.
     pub fn parts(&self) -> impl Iterator<Item = (&str, &[Rc<Example>])> {
-        let ends = self.parts.iter().skip(1).map(|&(first, _)| first).chain([self.examples.len()]);
+        let ends = self
+            .parts
+            .iter()
+            .skip(1)
+            .map(|&(first, _)| first)
+            .chain([self.examples.len()]);
         let parts = self.parts.iter().zip(ends);
         parts.map(|((first, title), end)| (&**title, &self.examples[*first..end]))
     }
@@ -263,6 +268,8 @@ pub struct OpenExample {
     /// What the user should do next.
     pub hint: Option<Hint>,
     pub subject: Option<Subject>,
+    /// How many of the cast's symbols have appeared.
+    pub symbols_seen: usize,
 }
 
 impl OpenExample {
@@ -270,6 +277,7 @@ impl OpenExample {
     pub fn pictured(example: Rc<Example>, stop: Option<usize>) -> OpenExample {
         OpenExample {
             address: Rc::clone(&example.id),
+            symbols_seen: example.cast.symbols.len(),
             example,
             answer: None,
             reached: stop.map_or(0, |stop| stop + 1),

@@ -1,8 +1,9 @@
-//! The *key* is the small legend below the ring, which explains the marks that have no label. Room is reserved for
-//! every symbol that the example uses, but at a caption, only those in the picture are listed.
+//! The *key* is the small legend below the ring, which explains the marks that have no label. It is laid out for every
+//! symbol that the example uses, in the order of their appearance, and each is drawn once it has appeared. So nothing
+//! in it ever moves.
 //!
 //! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. Items flow
-//! into centered rows, like words in a paragraph. Either all of them use their long wording, or all their short one.
+//! into centered rows, like words in a paragraph.
 
 use playground_model::{EntryState, Layer, Layers, LogRow, MessageKind, Scene, Symbol, VoteState};
 use playground_text::{Lang, Text, logs, picture as words};
@@ -15,7 +16,7 @@ use super::message_glyphs::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
-use crate::palette::{INK, MUTED, NO_TERM, TERMS, WIRE};
+use crate::palette::{INK, MUTED, NO_TERM, TermColor, WIRE, term_color};
 
 /// The space after each sign of an item, and between items.
 const GAP: f64 = 4.0;
@@ -38,17 +39,13 @@ const SIGN_FONT: Font = Font::regular(10.0);
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Key {
     pub(super) symbols: Vec<Symbol>,
-    /// The symbols that are not in the picture at the moment. They count toward `width`, but are not drawn.
-    pub(super) absent: Vec<Symbol>,
+    /// The symbols that have not appeared yet. They keep their places, but are not drawn.
+    upcoming: Vec<Symbol>,
+    /// The term whose color the sample entries have.
+    term: u64,
     /// Whether the picture shows the replies to heartbeats.
     pub(super) has_routine_replies: bool,
     pub(super) lang: Lang,
-}
-
-#[derive(Clone, Copy)]
-enum Wording {
-    Long,
-    Short,
 }
 
 impl Key {
@@ -56,17 +53,23 @@ impl Key {
     pub(super) fn new(scene: &Scene, layers: Layers, lang: Lang) -> Key {
         let is_shown = |&symbol: &Symbol| layers.has(Layer::Key) && can_appear(symbol, scene, layers);
         let symbols = scene.cast().map_or(&Symbol::USUAL[..], |cast| &cast.symbols);
-        let present = scene.symbols_at_stop().unwrap_or(symbols);
+        let seen = scene.example.as_ref().map_or(symbols.len(), |open| open.symbols_seen);
         Key {
             symbols: symbols.iter().copied().filter(is_shown).collect(),
-            absent: symbols
-                .iter()
-                .copied()
-                .filter(|symbol| !present.contains(symbol))
-                .collect(),
+            upcoming: symbols.iter().copied().skip(seen).collect(),
+            term: sample_term(scene, layers),
             has_routine_replies: layers.has(Layer::Replies) && scene.trace.is_none(),
             lang,
         }
+    }
+
+    /// The key for an image of one stop, which lists only what is in it.
+    pub(super) fn reduced_to(&self, present: &[Symbol]) -> Key {
+        let mut key = self.clone();
+        key.symbols.retain(|symbol| present.contains(symbol));
+        key.symbols.sort_unstable();
+        key.upcoming.clear();
+        key
     }
 
     /// The key for a ring whose messages are labeled with words. Only heartbeats, which never are, still need an item.
@@ -81,11 +84,11 @@ impl Key {
     pub(super) fn width(&self, font: Font) -> f64 {
         self.symbols
             .iter()
-            .map(|&symbol| self.build_item(symbol, Wording::Short, font).width() + BETWEEN_ITEMS)
+            .map(|&symbol| self.build_item(symbol, font).width() + BETWEEN_ITEMS)
             .sum()
     }
 
-    /// Draws the key in centered rows. If even the short wordings don't all fit, the least needed are left out.
+    /// Draws the key in centered rows. If they don't all fit, the least needed are left out.
     pub(super) fn marks(&self, area: Rect, font: Font) -> Vec<Mark> {
         let rows = self.balanced_rows(area, font);
         let height = area.height / rows.len() as f64;
@@ -96,7 +99,9 @@ impl Key {
                 area.top + (nth as f64 + 0.5) * height,
             );
             for item in row {
-                item.draw(left, &mut marks);
+                if !self.upcoming.contains(&item.symbol) {
+                    item.draw(left, &mut marks);
+                }
                 left.x += item.width() + BETWEEN_ITEMS;
             }
         }
@@ -104,39 +109,33 @@ impl Key {
     }
 
     /// Finds the narrowest rows that hold every item, which spreads the items evenly. Tries widths from half of the
-    /// area to all of it, first with the long wordings and then with the short ones.
+    /// area to all of it.
     fn balanced_rows(&self, area: Rect, font: Font) -> Vec<Vec<Item>> {
         const STEPS: u32 = 20;
-        for wording in [Wording::Long, Wording::Short] {
-            for step in STEPS / 2..=STEPS {
-                let width = area.width * f64::from(step) / f64::from(STEPS);
-                let rows = self.fill_rows(Rect { width, ..area }, wording, font);
-                if rows.iter().flatten().count() == self.present_symbols().count() {
-                    return rows;
-                }
+        for step in STEPS / 2..=STEPS {
+            let width = area.width * f64::from(step) / f64::from(STEPS);
+            let rows = self.fill_rows(Rect { width, ..area }, font);
+            if rows.iter().flatten().count() == self.symbols.len() {
+                return rows;
             }
         }
-        let is_present = |symbol: &Symbol| self.present_symbols().any(|present| present == *symbol);
-        let Some(dropped) = Symbol::DISPENSABLE.into_iter().find(is_present) else {
-            return self.fill_rows(area, Wording::Short, font);
+        let Some(dropped) = Symbol::DISPENSABLE
+            .into_iter()
+            .find(|symbol| self.symbols.contains(symbol))
+        else {
+            return self.fill_rows(area, font);
         };
         let mut shorter = self.clone();
-        shorter.absent.push(dropped);
+        shorter.symbols.retain(|&symbol| symbol != dropped);
         shorter.balanced_rows(area, font)
     }
 
-    fn present_symbols(&self) -> impl Iterator<Item = Symbol> {
-        self.symbols
-            .iter()
-            .copied()
-            .filter(|symbol| !self.absent.contains(symbol))
-    }
-
     /// Fills the rows in order. The items that don't fit into the last row are left out.
-    fn fill_rows(&self, area: Rect, wording: Wording, font: Font) -> Vec<Vec<Item>> {
+    fn fill_rows(&self, area: Rect, font: Font) -> Vec<Vec<Item>> {
         let mut items = self
-            .present_symbols()
-            .map(|symbol| self.build_item(symbol, wording, font))
+            .symbols
+            .iter()
+            .map(|&symbol| self.build_item(symbol, font))
             .peekable();
         // The small excess keeps a rounding error from costing a row.
         let row_count = (area.height / FOOTER_ROW + 0.01) as usize;
@@ -149,30 +148,25 @@ impl Key {
         rows
     }
 
-    fn build_item(&self, symbol: Symbol, wording: Wording, font: Font) -> Item {
-        let mut glyphs = self.signs(symbol, wording, font);
-        let meaning = self.meaning(symbol, wording).text(self.lang);
-        glyphs.push(Glyph::plain_text(meaning, font, MUTED));
-        Item {
-            has_timer: symbol == Symbol::Timer,
-            glyphs,
-        }
+    fn build_item(&self, symbol: Symbol, font: Font) -> Item {
+        let mut glyphs = self.signs(symbol, font);
+        glyphs.push(Glyph::plain_text(self.meaning(symbol).text(self.lang), font, MUTED));
+        Item { symbol, glyphs }
     }
 
     /// The glyphs that come before a symbol's meaning.
-    fn signs(&self, symbol: Symbol, wording: Wording, font: Font) -> Vec<Glyph> {
-        let entry = |state| Chip::blank(state, ENTRY_WIDTH, ENTRY_HEIGHT);
+    fn signs(&self, symbol: Symbol, font: Font) -> Vec<Glyph> {
+        let TermColor { line, fill } = term_color(self.term);
+        let colors = [line, fill];
+        let entry = |state| Chip {
+            colors,
+            ..Chip::blank(state, ENTRY_WIDTH, ENTRY_HEIGHT)
+        };
         let kinds = message_kinds(symbol).iter();
         let mut glyphs: Vec<Glyph> = kinds.map(|&kind| self.message_sign(kind)).collect();
         match symbol {
-            Symbol::Tally => glyphs.extend(self.tally_signs(wording, font)),
-            // Two terms' colors show that the fill matters, not the color.
-            Symbol::Committed => glyphs.extend(TERMS[..2].iter().map(|term| {
-                Glyph::Entry(Chip {
-                    colors: [term.line, term.fill],
-                    ..Chip::blank(EntryState::Committed, ENTRY_WIDTH / 2.0, ENTRY_HEIGHT)
-                })
-            })),
+            Symbol::Tally => glyphs.extend(tally_signs()),
+            Symbol::Committed => glyphs.push(Glyph::Entry(entry(EntryState::Committed))),
             Symbol::Uncommitted => glyphs.push(Glyph::Entry(entry(EntryState::Uncommitted))),
             Symbol::NotDurable => glyphs.push(Glyph::Entry(entry(EntryState::NotDurable))),
             Symbol::Kept => glyphs.push(Glyph::Entry(entry(EntryState::Kept))),
@@ -180,7 +174,10 @@ impl Key {
                 differs: true,
                 ..entry(EntryState::Unknown)
             })),
-            Symbol::NoOp => glyphs.push(Glyph::Entry(Chip::no_op(font, self.lang))),
+            Symbol::NoOp => glyphs.push(Glyph::Entry(Chip {
+                colors,
+                ..Chip::no_op(font, self.lang)
+            })),
             Symbol::SlowLink | Symbol::AlteredLink => glyphs.push(Glyph::Plate(Plate {
                 size: LINK_SIZE.map(tenths),
                 radius: tenths(LINK_CORNER_RADIUS),
@@ -202,67 +199,56 @@ impl Key {
         glyph
     }
 
-    /// The signs for a tally. Only the long wording explains each kind of pip.
-    fn tally_signs(&self, wording: Wording, font: Font) -> Vec<Glyph> {
-        let pip = |state| Glyph::Pip {
-            state,
-            size: tenths(PIP_SIZE),
-            color: NO_TERM.line,
-        };
-        let text = |text: Text| Glyph::plain_text(text.text(self.lang), font, MUTED);
-        let bar = Glyph::Plate(Plate {
-            size: MAJORITY_BAR_SIZE.map(tenths),
-            radius: tenths(0.0),
-            fill: Some(INK),
-            pen: None,
-        });
-        match wording {
-            Wording::Short => vec![pip(VoteState::Granted), bar],
-            Wording::Long => vec![
-                text(words::key_pips()),
-                pip(VoteState::Granted),
-                text(words::key_pip_yes()),
-                pip(VoteState::Denied),
-                text(words::key_pip_no()),
-                pip(VoteState::Pending),
-                text(words::key_pip_open()),
-                bar,
-            ],
+    fn meaning(&self, symbol: Symbol) -> Text {
+        match symbol {
+            Symbol::Committed => words::key_committed(),
+            Symbol::Uncommitted => words::key_uncommitted(),
+            Symbol::NotDurable => words::key_not_durable(),
+            Symbol::Lost => words::key_lost(),
+            Symbol::Snapshot => logs::snapshot(),
+            Symbol::Kept => words::key_kept(),
+            Symbol::Differs => words::key_differs(),
+            Symbol::NoOp => words::key_no_op(),
+            Symbol::SlowLink => words::key_slow_link(),
+            Symbol::AlteredLink => words::key_altered_link(),
+            Symbol::Timer => words::key_timer(),
+            Symbol::Heartbeat => words::key_heartbeat(),
+            Symbol::VoteRequest => words::key_vote_request(),
+            Symbol::Vote => words::vote(),
+            Symbol::NoVote => words::no_vote(),
+            Symbol::PreVote => words::key_pre_vote(),
+            Symbol::Stored if self.has_routine_replies => words::key_stored(),
+            Symbol::Stored => words::ack(),
+            Symbol::Rejected => words::rejected(),
+            Symbol::Tally => words::key_tally(),
+            Symbol::TakeOver => words::take_over(),
         }
     }
+}
 
-    fn meaning(&self, symbol: Symbol, wording: Wording) -> Text {
-        match (symbol, wording) {
-            (Symbol::Committed, _) => words::key_committed(),
-            (Symbol::Uncommitted, Wording::Long) => words::key_uncommitted(),
-            (Symbol::Uncommitted, Wording::Short) => words::key_uncommitted_in_short(),
-            (Symbol::NotDurable, _) => words::key_not_durable(),
-            (Symbol::Lost, _) => words::key_lost(),
-            (Symbol::Snapshot, _) => logs::snapshot(),
-            (Symbol::Kept, _) => words::key_kept(),
-            (Symbol::Differs, Wording::Long) => words::key_differs(),
-            (Symbol::Differs, Wording::Short) => words::key_differs_in_short(),
-            (Symbol::NoOp, Wording::Long) => words::key_no_op(),
-            (Symbol::NoOp, Wording::Short) => words::key_no_op_in_short(),
-            (Symbol::SlowLink, _) => words::key_slow_link(),
-            (Symbol::AlteredLink, Wording::Long) => words::key_altered_link(),
-            (Symbol::AlteredLink, Wording::Short) => words::key_altered_link_in_short(),
-            (Symbol::Timer, Wording::Long) => words::key_timer(),
-            (Symbol::Timer, Wording::Short) => words::key_timer_in_short(),
-            (Symbol::Heartbeat, Wording::Long) if self.has_routine_replies => words::key_heartbeat_and_reply(),
-            (Symbol::Heartbeat, _) => words::key_heartbeat(),
-            (Symbol::VoteRequest, _) => words::key_vote_request(),
-            (Symbol::Vote, _) => words::vote(),
-            (Symbol::NoVote, Wording::Long) => words::key_no_vote(),
-            (Symbol::NoVote, Wording::Short) => words::no_vote(),
-            (Symbol::PreVote, _) => words::key_pre_vote(),
-            (Symbol::Stored, _) if self.has_routine_replies => words::key_stored(),
-            (Symbol::Stored, _) => words::ack(),
-            (Symbol::Rejected, _) => words::rejected(),
-            (Symbol::Tally, _) => words::key_tally(),
-            (Symbol::TakeOver, _) => words::take_over(),
-        }
-    }
+/// A pip, and the bar that marks a majority.
+fn tally_signs() -> [Glyph; 2] {
+    let pip = Glyph::Pip {
+        state: VoteState::Granted,
+        size: tenths(PIP_SIZE),
+        color: NO_TERM.line,
+    };
+    let bar = Glyph::Plate(Plate {
+        size: MAJORITY_BAR_SIZE.map(tenths),
+        radius: tenths(0.0),
+        fill: Some(INK),
+        pen: None,
+    });
+    [pip, bar]
+}
+
+/// The term of the newest entry, whose color is sure to be in the picture.
+fn sample_term(scene: &Scene, layers: Layers) -> u64 {
+    let last_terms = scene
+        .logs
+        .iter()
+        .filter_map(|log| Some(log.entry(log.last_index())?.term));
+    last_terms.max().filter(|_| layers.has(Layer::Terms)).unwrap_or(1)
 }
 
 /// Whether a ring with these layers can show a symbol.
@@ -296,7 +282,8 @@ impl Picture {
         ];
         let key = Key {
             symbols: symbols.into_iter().flatten().collect(),
-            absent: Vec::new(),
+            upcoming: Vec::new(),
+            term: sample_term(scenes[0], self.layers),
             has_routine_replies: false,
             lang: self.locale.lang,
         };
@@ -324,25 +311,29 @@ fn message_kinds(symbol: Symbol) -> &'static [MessageKind] {
 /// A symbol's signs, followed by its meaning.
 #[derive(Clone)]
 struct Item {
-    /// Whether the item begins with a sample timer. That is an arc, so it cannot be one of the `glyphs`.
-    has_timer: bool,
+    symbol: Symbol,
     glyphs: Vec<Glyph>,
 }
 
 impl Item {
+    /// Whether the item begins with a sample timer. That is an arc, so it cannot be one of the `glyphs`.
+    fn has_timer(&self) -> bool {
+        self.symbol == Symbol::Timer
+    }
+
     fn width(&self) -> f64 {
         let widths = self
             .glyphs
             .iter()
             .map(Glyph::width)
-            .chain(self.has_timer.then_some(TIMER_SIZE));
+            .chain(self.has_timer().then_some(TIMER_SIZE));
         // There is no gap after the last glyph.
         widths.map(|width| width + GAP).sum::<f64>() - GAP
     }
 
     /// Draws the item from left to right. `left` is the middle of its left edge.
     fn draw(&self, mut left: Point, marks: &mut Vec<Mark>) {
-        if self.has_timer {
+        if self.has_timer() {
             let center = left + Point::new(TIMER_SIZE / 2.0, 0.0);
             marks.push(Mark::arc(center, TIMER_RADIUS, TIMER_SHARE, TIMER_PEN).faded(0.7));
             left.x += TIMER_SIZE + GAP;
@@ -360,7 +351,11 @@ fn row_width(row: &[Item]) -> f64 {
 }
 
 impl Picture {
-    /// Lays out the key as if no symbol were absent. Returns its symbols and the number of meanings that fit.
+    pub fn key_marks(&self) -> &[Mark] {
+        &self.key.marks
+    }
+
+    /// Lays out the key as if every symbol had appeared. Returns its symbols and the number of meanings that fit.
     pub fn measure_whole_key(&self) -> (Vec<Symbol>, usize) {
         let Picture { ring, key, .. } = self;
         let mut whole = if ring.has_words() {
@@ -368,7 +363,7 @@ impl Picture {
         } else {
             key.source.clone()
         };
-        whole.absent.clear();
+        whole.upcoming.clear();
         let marks = whole.marks(key_area(ring), key_font(ring));
         let is_meaning =
             |mark: &&Mark| matches!(mark, Mark::Stamp { glyph, .. } if matches!(glyph, Glyph::Text { .. }));

@@ -146,8 +146,7 @@ impl Picture {
         let short_key = key.without_message_signs();
         let key_widths = [key.width(KEY_FONT), short_key.width(KEY_FONT)];
         let ring = Ring::new(ring_spec(scene, size, layers, locale, key_widths));
-        let shown_key = if ring.has_words() { &short_key } else { &key };
-        let marks = shown_key.marks(footer::key_area(&ring), key_font(&ring));
+        let marks = key_marks(&key, &ring);
         Picture {
             ring: Rc::new(ring),
             layers,
@@ -157,6 +156,15 @@ impl Picture {
             seat_notes: seats::notes(scene),
             key: Rc::new(DrawnKey { source: key, marks }),
         }
+    }
+
+    /// Leaves only the marks of the stop in the key, if the scene is at one. An image has no later steps to hold still
+    /// for.
+    fn reduce_key_to_stop(&mut self, scene: &Scene) {
+        let Some(present) = scene.symbols_at_stop() else { return };
+        let source = self.key.source.reduced_to(present);
+        let marks = key_marks(&source, &self.ring);
+        self.key = Rc::new(DrawnKey { source, marks });
     }
 
     /// Like [`Picture::new`], but keeps this picture's highlight, and its layout if that still fits.
@@ -212,6 +220,15 @@ impl Picture {
     /// Without the "terms" layer, everything has the first term's color.
     fn term_color(&self, term: u64) -> TermColor {
         term_color(if self.layers.has(Layer::Terms) { term } else { 1 })
+    }
+}
+
+fn key_marks(key: &Key, ring: &Ring) -> Vec<Mark> {
+    let (area, font) = (footer::key_area(ring), key_font(ring));
+    if ring.has_words() {
+        key.without_message_signs().marks(area, font)
+    } else {
+        key.marks(area, font)
     }
 }
 

@@ -51,6 +51,8 @@ pub struct Still {
     pub layers: Layers,
     pub highlight: Highlight,
     pub locale: Locale,
+    /// Whether it is one frame of an animation.
+    pub is_frame: bool,
 }
 
 impl Still {
@@ -73,6 +75,9 @@ impl Still {
         let scene = &self.layers.ring_of(scene);
         let mut picture = Picture::new(scene, self.size, self.layers, self.locale);
         picture.highlight = self.highlight.clone();
+        if !self.is_frame {
+            picture.reduce_key_to_stop(scene);
+        }
         let colors = self.colors;
         let Areas { frame, stage, table } = self.arrange(picture.ring.frame, table::height(scene.table_rows()));
         let is_table_alone = self.arrangement == Arrangement::LogsOnly;

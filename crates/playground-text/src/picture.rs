@@ -139,31 +139,21 @@ crate::texts! {
     // The key.
     empty_log = "empty log", "日志为空";
     key_committed = "committed", "已提交";
-    key_uncommitted = "not known to be committed", "尚不知是否提交";
-    key_uncommitted_in_short = "commit unknown", "不知是否提交";
-    key_differs = "differs from the leader", "与 Leader 不一致";
+    key_uncommitted = "commit unknown", "不知是否提交";
     key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";
-    key_timer = "election timer", "选举定时器";
     key_heartbeat = "heartbeat", "心跳";
-    key_heartbeat_and_reply = "heartbeat, reply", "心跳及回复";
-    key_timer_in_short = "timer", "定时器";
-    key_differs_in_short = "conflict", "冲突";
-    key_no_op = "a new leader's empty entry", "新 Leader 的首条日志";
-    key_no_op_in_short = "empty entry", "不含命令";
+    election_timer = "election timer", "选举定时器";
+    key_timer = "timer", "定时器";
+    key_differs = "conflict", "冲突";
+    key_no_op = "empty entry", "不含命令";
     key_not_durable = "not on disk yet", "尚未落盘";
     key_vote_request = "vote request", "请求投票";
-    key_no_vote = "vote denied", "拒绝投票";
     key_pre_vote = "pre-vote, replies", "预投票及回复";
     key_tally = "number needed", "所需数量";
-    key_pips = "count:", "计数：";
-    key_pip_yes = "yes,", "同意，";
-    key_pip_no = "no,", "拒绝，";
-    key_pip_open = "no reply,", "未回复，";
     key_lost = "lost message", "丢失的消息";
     key_stored = "stored", "已存下";
     key_slow_link = "slow link", "慢链路";
-    key_altered_link = "link with its own delay or loss", "单独设置的链路";
-    key_altered_link_in_short = "altered link", "特殊链路";
+    key_altered_link = "altered link", "特殊链路";
     majority_lost = "No majority", "无法过半";
     connected(connected, needed) = "{connected} available, needs {needed}", "{connected} 个可用，需 {needed} 个";
 }

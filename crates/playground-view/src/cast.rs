@@ -3,7 +3,7 @@
 //! A *symbol* is a kind of mark that the legend can explain, such as a heartbeat or a committed entry. To find the
 //! symbols, the example is replayed and examined at each stop and at a few moments between stops.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use playground_model::example::Stop;
 use playground_model::{Cargo, Cast, EffectKind, EntryState, EntryView, MessageView, NO_OP_LABEL, Role, Symbol};
@@ -23,8 +23,8 @@ pub(super) const STEPS_MAX: u64 = 20_000;
 /// How many moments between two stops are examined.
 const SAMPLES: u64 = 12;
 
-/// The cast of an example that has been played to its end.
-pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
+/// The cast of an example that has been played to its end. Its story begins at `start`.
+pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
     let mut commands = play.recording.commands.iter().map(|(_, command)| command);
     let mut cast = Cast {
         servers: play.world.servers().len(),
@@ -39,13 +39,10 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
 
     let mut timeline = Timeline::replay(play.recording.clone());
     let mut at_stops = BTreeSet::new();
-    let mut between_stops = BTreeSet::new();
-    let mut previous_step = None;
+    let mut first_steps = BTreeMap::new();
+    let mut from_step = start.step;
     for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
-        if let Some(from_step) = previous_step {
-            sample_symbols_before(&mut timeline, from_step, stop, &mut between_stops);
-        }
-        previous_step = Some(stop.step);
+        let unseen_from = sample_symbols_before(&mut timeline, from_step, stop, &mut first_steps);
 
         timeline.seek(stop.moment());
         cast.loses_majority |= situation_at(&timeline).shortage.is_some();
@@ -56,7 +53,11 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
         add_symbols(&timeline, &messages, &mut symbols);
         cast.is_busy |= is_busy(&messages, cast.servers);
         cast.symbols_by_stop.push(symbols.iter().copied().collect());
+        for &symbol in &symbols {
+            first_steps.entry(symbol).or_insert(unseen_from);
+        }
         at_stops.extend(symbols);
+        from_step = stop.step;
     }
 
     if is_open_ended(stops) {
@@ -70,8 +71,11 @@ pub(super) fn cast(play: &Play, stops: &[Stop]) -> Cast {
     }
 
     // A disk write takes so little time that nobody would see it between stops.
-    between_stops.remove(&Symbol::NotDurable);
-    cast.symbols = at_stops.union(&between_stops).copied().collect();
+    first_steps.retain(|symbol, _| *symbol != Symbol::NotDurable || at_stops.contains(symbol));
+    first_steps.insert(Symbol::Timer, 0);
+    let mut order: Vec<(u64, Symbol)> = first_steps.into_iter().map(|(symbol, step)| (step, symbol)).collect();
+    order.sort_unstable();
+    (cast.symbol_steps, cast.symbols) = order.into_iter().unzip();
     cast
 }
 
@@ -89,14 +93,26 @@ fn is_open_ended(stops: &[Stop]) -> bool {
         .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX)
 }
 
-/// Adds the symbols at up to [`SAMPLES`] evenly spaced steps before a stop.
-fn sample_symbols_before(timeline: &mut Timeline, from_step: u64, stop: &Stop, symbols: &mut BTreeSet<Symbol>) {
+/// Looks for new symbols at up to [`SAMPLES`] evenly spaced steps before a stop, and returns the step after the last. A
+/// symbol may have appeared at any step since the previous sample.
+fn sample_symbols_before(
+    timeline: &mut Timeline,
+    from_step: u64,
+    stop: &Stop,
+    first_steps: &mut BTreeMap<Symbol, u64>,
+) -> u64 {
     let stride = 1 + (stop.step.saturating_sub(from_step) / SAMPLES) as usize;
+    let mut unseen_from = from_step;
     for step in (from_step..stop.step).step_by(stride) {
         timeline.seek(Moment { step, ..stop.moment() });
-        let messages = messages_between_servers(timeline);
-        add_symbols(timeline, &messages, symbols);
+        let mut symbols = BTreeSet::new();
+        add_symbols(timeline, &messages_between_servers(timeline), &mut symbols);
+        for symbol in symbols {
+            first_steps.entry(symbol).or_insert(unseen_from);
+        }
+        unseen_from = step + 1;
     }
+    unseen_from
 }
 
 fn messages_between_servers(timeline: &Timeline) -> Vec<MessageView> {

@@ -41,7 +41,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     // Record at each stop how far the leader has lowered its followers' nextIndex since the previous one.
     add_steps_back(&play.recording, &mut stops);
 
-    let mut cast = cast(play, &stops);
+    let mut cast = cast(play, start, &stops);
     // A server with a name gets room in the ring, even if it never joins.
     cast.servers = cast.servers.max(scenario.presentation.names.given().len());
 

@@ -247,6 +247,7 @@ fn draw_ring(session: &mut Session, size: (f64, f64), style: Style) -> Element {
         colors: Colors::Fixed(theme),
         layers,
         locale: lang.into(),
+        is_frame: false,
     };
     still.draw(&session.scene(), session.now_us())
 }

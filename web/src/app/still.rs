@@ -144,6 +144,7 @@ impl App {
             layers: self.appearance.layers,
             highlight: self.drawing.picture.highlight.clone(),
             locale: self.ui.locale,
+            is_frame: false,
         };
         let scene = self.player().scene();
         still.draw(&scene, self.now().us)

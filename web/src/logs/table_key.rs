@@ -20,7 +20,7 @@ pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> H
             "dashed",
             picture::key_uncommitted(),
         ),
-        (has_conflict, "flagged", picture::key_differs_in_short()),
+        (has_conflict, "flagged", picture::key_differs()),
         (rows.iter().any(|row| row.crashed), "faint", picture::key_kept()),
     ];
     let shown = items.into_iter().filter(|(is_shown, ..)| *is_shown);

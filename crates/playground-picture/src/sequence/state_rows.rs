@@ -83,7 +83,7 @@ pub(super) fn state_rows(subject: &Subject, states: &States, lifelines: &[Actor]
         rows.push(server_row(&servers, headings, |state| time_left_cell(state.lease_us)));
     }
     if layers.has(Layer::Countdowns) {
-        let headings = vec![picture::key_timer(), picture::key_timer_in_short()];
+        let headings = vec![picture::election_timer(), picture::key_timer()];
         rows.push(server_row(&servers, headings, |state| time_left_cell(state.timer_us)));
     }
     if layers.has(Layer::Members) {

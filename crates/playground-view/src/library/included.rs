@@ -59,7 +59,11 @@ fn build_library(examples_by_chapter: &[Vec<ExamplePerLanguage>], lang: Lang) ->
         let examples = examples.iter().map(|per_language| per_language[lang.index()].clone());
         Chapter {
             title: title(chapter.en, chapter.zh),
-            parts: chapter.parts.iter().map(|part| (part.first, title(part.en, part.zh))).collect(),
+            parts: chapter
+                .parts
+                .iter()
+                .map(|part| (part.first, title(part.en, part.zh)))
+                .collect(),
             is_course: chapter.is_course,
             examples: examples.map(|example| translated(example, &mut translation)).collect(),
         }
@@ -196,11 +200,12 @@ impl Twin {
 
         let stop = blank_stop(ends.on.moment());
         let sequence = to_sequence_options(scenario, &play, stop.moment(), Lang::En);
+        let start = story_start(&play, &sequence).min(stop.moment());
         Twin {
             rule,
-            start: story_start(&play, &sequence).min(stop.moment()),
+            start,
             code: code_at(&play, ends.on.moment()),
-            cast: cast(&play, std::slice::from_ref(&stop)),
+            cast: cast(&play, start, std::slice::from_ref(&stop)),
             stop,
             ends,
         }

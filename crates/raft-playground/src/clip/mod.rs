@@ -234,6 +234,7 @@ impl Clip {
         let shot = &film.shots[frame.shot];
         let still = Still {
             size: film.layout.area,
+            is_frame: true,
             ..self.still_settings(&film.look)
         };
         let (spans, is_past) = match &frame.subtitle {
@@ -322,6 +323,7 @@ impl Clip {
             layers: look.layers,
             highlight: look.highlight.clone(),
             locale: self.locale,
+            is_frame: false,
         }
     }
 }

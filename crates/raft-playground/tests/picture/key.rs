@@ -1,8 +1,8 @@
-//! The key below the ring has room for its symbols.
+//! The key below the ring has room for its symbols, and holds still.
 
 use playground_text::Lang;
 use raft_playground::model::{Layers, Symbol};
-use raft_playground::picture::Picture;
+use raft_playground::picture::{Glyph, Mark, Picture};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::library;
 
@@ -30,4 +30,32 @@ fn every_example_with_up_to_five_servers_has_room_for_its_key() {
         }
     }
     assert!(problems.is_empty(), "{problems:#?}");
+}
+
+#[test]
+fn items_are_added_as_an_example_plays_and_never_move() {
+    let mut session = Session::new(1);
+    let example = library(Lang::En).find("partition").unwrap();
+    session.update(Action::OpenExample { example, stop: 0 });
+    let mut keys: Vec<Vec<Mark>> = Vec::new();
+    for _ in 0..4 {
+        while session.is_playing() {
+            let picture = Picture::new(&session.scene(), (382.0, 316.0), Layers::DEFAULT, Lang::En);
+            let is_text = |mark: &&Mark| {
+                matches!(
+                    mark,
+                    Mark::Stamp {
+                        glyph: Glyph::Text { .. },
+                        ..
+                    }
+                )
+            };
+            keys.push(picture.key_marks().iter().filter(is_text).cloned().collect());
+            session.tick(250_000);
+        }
+        session.update(Action::NextStop);
+    }
+    keys.dedup();
+    assert!(keys.len() > 2);
+    assert!(keys.windows(2).all(|pair| pair[1].starts_with(&pair[0])), "{keys:#?}");
 }

@@ -38,6 +38,7 @@ fn still(size: (f64, f64), lang: Lang) -> Still {
         colors: Colors::Fixed(Theme::Light),
         layers: Layers::DEFAULT,
         locale: lang.into(),
+        is_frame: false,
     }
 }
 

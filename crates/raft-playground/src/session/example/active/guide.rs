@@ -41,6 +41,8 @@ impl ActiveExample {
             None => self.address().into(),
         };
         let is_at_stop = self.shown_stop().map(Stop::moment) == Some(timeline.moment()) && !self.has_diverged(timeline);
+        // Changing the cluster is part of the tour, so it never counts as leaving.
+        let has_left = self.kind != ExampleKind::Tour && !self.owns_cluster(timeline);
         OpenExample {
             example: self.example.clone(),
             awaits_break: self.has_break_before_next_stop(timeline),
@@ -48,13 +50,16 @@ impl ActiveExample {
             answer: self.shown_answer(),
             reached: self.reached,
             is_running: self.is_running,
-            // Changing the cluster is part of the tour, so it never counts as leaving.
-            has_left: self.kind != ExampleKind::Tour && !self.owns_cluster(timeline),
+            has_left,
             kind: self.kind,
             // A puzzle stays at its caption throughout the user's attempt.
             is_at_stop: is_at_stop || self.attempt().is_some(),
             hint: self.hint(playhead, wrote_too_early),
             subject: self.tour_step().and_then(|step| step.subject),
+            symbols_seen: self
+                .example
+                .cast
+                .symbols_seen(if has_left { u64::MAX } else { timeline.moment().step }),
         }
     }
 
