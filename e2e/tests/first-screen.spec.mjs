@@ -73,8 +73,8 @@ test("the completed first steps belong to the current cluster", async ({ page })
   await expectFirstWriteCommitted(playground);
 
   await playground.writeButton().click();
-  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 2, 4));
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 2, 7));
   await playground.fromMore(t("controls.new_cluster"));
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 1, 4));
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 1, 7));
 });

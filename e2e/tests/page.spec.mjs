@@ -14,7 +14,7 @@ const SEED_MAX = "18446744073709551615";
 test("a first step describes its action, and shows a shortcut only if it has the same effect", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  const step = playground.host.locator(".first-steps .instruction");
+  const step = playground.host.locator(".first-steps .instruction button");
   const leader = await playground.leader();
   const follower = (leader % SERVER_COUNT) + 1;
   await playground.writeButton().click();
@@ -31,7 +31,7 @@ test("a first step clicked too early waits for a leader", async ({ page }) => {
   await playground.call("seek", 100_000);
   await playground.writeButton().click();
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  const step = playground.host.locator(".first-steps .instruction");
+  const step = playground.host.locator(".first-steps .instruction button");
   await step.click();
   await expect(step).toContainText(t("first_steps.await_leader"));
 

@@ -11,9 +11,8 @@ crate::texts! {
     invitation_while_paused = "Press Play, and the servers will elect a leader.", "点“播放”，节点就会选出 Leader。";
     write = "Write a value and watch it get committed", "写入一个值，看它如何提交";
     crash_leader = "Click the leader to crash it", "点击 Leader，让它宕机";
-    cut_off_leader = "Cut off the leader, then write to both sides", "隔离 Leader，再向两侧各写入一个值";
-    go_back = "Go back in time and change something", "回到过去，换一种做法";
-    go_back_where = "drag below", "拖动下方时间轴";
+    cut_off_leader = "Cut the leader off from the majority", "把 Leader 与多数节点隔开";
+    go_back = "Go back in time, or drag the timeline", "回到过去，也可以拖动时间轴";
     done = "done", "已完成";
     to_do = "not done yet", "尚未完成";
     read_the_tutorial = "Learn Raft in 30 minutes", "30 分钟读懂 Raft";
@@ -23,6 +22,7 @@ crate::texts! {
     tutorial_address = "learn.html", "learn.zh.html";
     // What to do next in a step. Each must fit on one line on a phone, so that the steps do not shift.
     restart_and_cut_off = "Restart all servers, then cut off the leader", "重启宕机的节点，再隔离 Leader";
+    restart_one = "Click a crashed server to restart it", "点击宕机的节点，让它重启";
     await_leader = "Wait for a leader", "等节点选出 Leader";
     await_second_leader = "Wait for a second leader", "等另一侧选出新的 Leader";
     write_to_both(new, old) = "Write to both leaders, {new:name} and {old:name}", "向两个 Leader {new:name} 和 {old:name} 各写入一个值";

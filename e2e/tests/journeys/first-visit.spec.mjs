@@ -26,7 +26,7 @@ journey("a first visit, through the first steps and the tour", async ({ page, st
 
 async function takeFirstSteps(visitor, stop) {
   const guide = visitor.host.locator(".first-steps");
-  const step = guide.locator(".instruction");
+  const step = guide.locator(".instruction button");
 
   await visitor.speedUp();
   await expect(guide).toContainText(t("headline.in_every_log", "x=1", ANY));

@@ -25,6 +25,7 @@ use super::{App, Msg};
 use crate::page::painter::Painter;
 use crate::page::state::Appearance;
 use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
+use crate::ui::Tab;
 
 /// The furthest that time can move forward outside a frame without counting as a seek.
 const ROUNDING_US_MAX: u64 = 100;
@@ -177,6 +178,7 @@ impl App {
             .watch(self.appearance.watched_layers(&scene), self.ui.locale);
         // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
+        self.player().show_first_steps(tab == Tab::Start);
         let shows_sequence = self.appearance.shows_sequence(tab);
         let has_toggled_sequence = self.player().show_sequence(shows_sequence);
         if has_toggled_sequence {

@@ -6,12 +6,12 @@ use playground_text::{Text, examples, first_steps as words, practice};
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::model::exercise::Hint;
 use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
+use raft_playground::model::situation::Shortage;
 use raft_playground::model::{Layers, Scene};
 use raft_playground::session::Action;
 use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
-use crate::menus::controls::{PARTITION, TOGGLE_SERVER, WRITE};
 use crate::menus::{help, main_menu};
 use crate::ui::{Intent, Ui};
 
@@ -20,13 +20,11 @@ pub(crate) struct Props {
     /// What the cluster is doing at the moment.
     headline: Headline,
     is_any_server_down: bool,
-    /// For each step that the user has started: what to do next.
-    instructions: [Option<Text>; STEPS],
-    done: [bool; STEPS],
+    /// A crashed server, if too few are running for a majority.
+    needed_server: Option<u64>,
+    steps: [FirstStep; STEPS],
     /// Shown instead of the steps, until the user has done something.
     invitation: Option<Text>,
-    /// Whether the crash key would crash the leader.
-    shortcut_targets_leader: bool,
     /// Where the tour's button resumes the tour. The tour numbers its own steps, unrelated to the four here.
     tour_step: usize,
     ui: Ui,
@@ -44,17 +42,21 @@ const PARTITION_STEP: usize = 2;
 const REWIND_STEP: usize = 3;
 /// The order of the steps. The invitation refers to the first one.
 const ORDER: [usize; STEPS] = [CRASH_STEP, WRITE_STEP, PARTITION_STEP, REWIND_STEP];
+/// How many instructions each step has, by its index.
+const INSTRUCTIONS: [u64; STEPS] = [1, 1, 3, 2];
 
 impl Props {
     pub(crate) fn new(scene: &Scene, tour_step: usize, ui: Ui) -> Props {
+        let are_too_few_running = matches!(
+            scene.situation.shortage,
+            Some(Shortage::AllDown | Shortage::TooFewRunning)
+        );
         Props {
             headline: headline(scene, Layers::DEFAULT),
-            instructions: scene.first_steps.map(next_instruction),
+            needed_server: scene.situation.down.first().copied().filter(|_| are_too_few_running),
             is_any_server_down: !scene.situation.down.is_empty(),
-            done: scene.first_steps.map(|step| step.is_done),
+            steps: scene.first_steps,
             invitation: is_inviting(scene).then(|| invitation(scene)),
-            // Shortcuts act on the marked server, if there is one. The first of the leaders has the highest term.
-            shortcut_targets_leader: scene.marked.is_none_or(|marked| scene.leaders.first() == Some(&marked)),
             tour_step,
             ui,
         }
@@ -64,7 +66,7 @@ impl Props {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let Headline { main, detail } = &props.headline;
-    let detail = if detail.is_none() && props.done == [true; STEPS] {
+    let detail = if detail.is_none() && props.steps.iter().all(|step| step.is_done) {
         Some(words::all_done())
     } else {
         detail.clone()
@@ -131,37 +133,60 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
 /// The step in progress, or else the first one that is not done. A finished step can still have an instruction, such
 /// as to heal the network.
 fn current_step(props: &Props) -> Option<usize> {
-    let in_progress = ORDER.into_iter().find(|&index| props.instructions[index].is_some());
-    in_progress.or_else(|| ORDER.into_iter().find(|&index| !props.done[index]))
+    let in_progress = ORDER
+        .into_iter()
+        .find(|&index| next_instruction(props.steps[index]).is_some());
+    in_progress.or_else(|| ORDER.into_iter().find(|&index| !props.steps[index].is_done))
 }
 
-/// A step's button. Its label is the next instruction while the step is in progress, and otherwise the step's name.
+/// The button for what the reader should do next. It keeps its place, and the focus, while there is only something to
+/// wait for.
 fn step_button(props: &Props, index: usize) -> Html {
     let locale = props.ui.locale;
-    let others_done = (0..STEPS).filter(|&other| other != index && props.done[other]).count();
-    let (label, shortcut) = match &props.instructions[index] {
-        Some(instruction) => (instruction.clone(), None),
-        None => name_and_shortcut(props, index),
+    let step = props.steps[index];
+    let (label, action) = match props.needed_server {
+        Some(server) => (words::restart_one(), Action::Restart { server }),
+        None => {
+            let label = next_instruction(step).unwrap_or_else(|| name(props, index));
+            (label, Action::TakeFirstStep(index))
+        }
     };
+    let is_wait = matches!(
+        step.stage,
+        Stage::AwaitLeader | Stage::AwaitSecondLeader | Stage::AwaitCommit
+    );
+    let is_wait = is_wait && props.needed_server.is_none();
+    let counter = examples::step_in_short(instruction_number(props, index), INSTRUCTIONS.iter().sum());
     html! {
-        <button class="instruction" onclick={props.ui.click(Action::TakeFirstStep(index))}>
-            <small>{ examples::step_in_short(others_done as u64 + 1, STEPS as u64).text(locale) }</small>
-            <span>{ label.text(locale) }</span>
-            <small>{ shortcut }</small>
-        </button>
+        <div class="instruction">
+            <button class="primary" aria-disabled={is_wait.then_some("true")} onclick={props.ui.click(action)}>
+                { label.text(locale) }
+            </button>
+            <small>{ counter.text(locale) }</small>
+        </div>
     }
 }
 
-/// A step's name, and how to perform the step without its button. A key is named only if it would have the same effect.
-fn name_and_shortcut(props: &Props, index: usize) -> (Text, Option<String>) {
+/// Counts the instructions that the reader has been given. A wait belongs to the instruction before it.
+fn instruction_number(props: &Props, index: usize) -> u64 {
+    let others_done = (0..STEPS).filter(|&other| other != index && props.steps[other].is_done);
+    let within_step = match props.steps[index].stage {
+        Stage::WriteToBoth(_) | Stage::WriteTo(_) | Stage::AwaitCommit | Stage::ChangePast(_) => 2,
+        Stage::Heal => 3,
+        _ => 1,
+    };
+    others_done.map(|other| INSTRUCTIONS[other]).sum::<u64>() + within_step
+}
+
+/// The first instruction of a step.
+fn name(props: &Props, index: usize) -> Text {
     match index {
-        WRITE_STEP => (words::write(), WRITE.shortcut()),
-        CRASH_STEP if props.shortcut_targets_leader => (words::crash_leader(), TOGGLE_SERVER.shortcut()),
-        CRASH_STEP => (words::crash_leader(), None),
-        PARTITION_STEP if props.is_any_server_down && !props.done[index] => (words::restart_and_cut_off(), None),
-        PARTITION_STEP => (words::cut_off_leader(), PARTITION.shortcut()),
+        WRITE_STEP => words::write(),
+        CRASH_STEP => words::crash_leader(),
+        PARTITION_STEP if props.is_any_server_down && !props.steps[index].is_done => words::restart_and_cut_off(),
+        PARTITION_STEP => words::cut_off_leader(),
         // Only `REWIND_STEP` is left.
-        _ => (words::go_back(), Some(words::go_back_where().text(props.ui.locale))),
+        _ => words::go_back(),
     }
 }
 

@@ -98,6 +98,7 @@ pub struct Session {
     feedback: Feedback,
     /// Whether the sequence diagram is visible. It is not computed while it is hidden.
     shows_sequence: bool,
+    shows_first_steps: bool,
     /// What the reader can see. Nothing else takes time or is narrated.
     watched_layers: Layers,
     /// The language of the lines, which decides how long they take to read.
@@ -158,6 +159,7 @@ impl Session {
             stop_condition: StopCondition::Nothing,
             feedback: Feedback::None,
             shows_sequence: false,
+            shows_first_steps: false,
             watched_layers: Layers::DEFAULT,
             locale: Locale::default(),
         }

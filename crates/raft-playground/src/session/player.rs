@@ -63,6 +63,9 @@ pub trait Player {
     /// Sets what the reader can see and read, so that hidden messages take no time, and each line gets enough.
     fn watch(&mut self, layers: Layers, locale: Locale);
 
+    /// Sets whether the reader is following the first steps, for which playback sometimes waits.
+    fn show_first_steps(&mut self, _is_shown: bool) {}
+
     /// The code of the history at the cursor, if it is a recording.
     fn recording_code(&self) -> Option<String> {
         None
@@ -146,6 +149,10 @@ impl Player for Session {
     fn watch(&mut self, layers: Layers, locale: Locale) {
         self.watched_layers = layers;
         self.locale = locale;
+    }
+
+    fn show_first_steps(&mut self, is_shown: bool) {
+        self.shows_first_steps = is_shown;
     }
 
     fn recording_code(&self) -> Option<String> {

@@ -34,6 +34,10 @@ impl Session {
         if let Some(step) = self.bench.first_steps.take_deferred(self.bench.playhead.timeline()) {
             self.update(Action::TakeFirstStep(step));
         }
+        let has_stepped = self.world().steps() != steps_before;
+        if self.shows_first_steps && has_stepped && self.bench.first_steps.take_pause(self.bench.playhead.timeline()) {
+            self.update(Action::Pause);
+        }
 
         let has_changed = self.world().steps() != steps_before
             || self.bench.playhead.span_us() != span_us_before

@@ -16,6 +16,8 @@
 
 mod plan;
 
+use std::mem::{Discriminant, discriminant};
+
 use playground_model::first_steps::{FirstStep, Intervention, Stage};
 use playground_model::situation::{Fate, Leader, Shortage, Situation, Write};
 use playground_view::majorities::has_majority_without;
@@ -42,6 +44,8 @@ pub(crate) struct FirstSteps {
     crashed_leader_term: Option<Term>,
     /// The step that the user requested while there was no leader.
     pub(crate) deferred: Option<usize>,
+    /// The stages for which playback has already paused.
+    paused_for: Vec<Discriminant<Stage>>,
 }
 
 impl FirstSteps {
@@ -69,6 +73,27 @@ impl FirstSteps {
         }
         self.deferred = None;
         Some(step)
+    }
+
+    /// Whether playback should pause now, because the cut-off leader has a write and the reader has to act next. Its
+    /// client would soon give up and find the other leader, so that no write would be left to lose. This is true only
+    /// once for each stage, so the reader can still play on.
+    pub(crate) fn take_pause(&mut self, timeline: &Timeline) -> bool {
+        if !has_cuts(timeline.world()) {
+            return false;
+        }
+        let situation = situation_at(timeline);
+        let (Some(old), Some(new)) = (situation.cut_off_leader(), situation.sound_leader()) else {
+            return false;
+        };
+        let stage = stage_of_split(old, &situation);
+        let is_answered = situation.writes.iter().all(|write| write.asked != Some(new.server));
+        let awaits_reader = old.has_pending_write && is_answered && matches!(stage, Stage::WriteTo(_) | Stage::Heal);
+        let is_new = awaits_reader && !self.paused_for.contains(&discriminant(&stage));
+        if is_new {
+            self.paused_for.push(discriminant(&stage));
+        }
+        is_new
     }
 
     /// Updates the ticks, which stay once they are earned, and returns the steps at the cursor.
