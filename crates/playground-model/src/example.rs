@@ -254,6 +254,8 @@ pub struct OpenExample {
     pub address: Rc<str>,
     /// The index of the question that led the user here, while its answer is shown above the caption.
     pub answer: Option<usize>,
+    /// The step's lines so far, without the subtitle.
+    pub lines: Vec<Text>,
     /// How many stops have been reached.
     pub reached: usize,
     /// Whether the example is playing toward its next stop.
@@ -280,6 +282,7 @@ impl OpenExample {
             symbols_seen: example.cast.symbols.len(),
             example,
             answer: None,
+            lines: Vec::new(),
             reached: stop.map_or(0, |stop| stop + 1),
             is_running: stop.is_none(),
             has_left: false,

@@ -81,12 +81,13 @@ pub(crate) fn view(props: &Props) -> Html {
                     if let Some(question) = searched_question {
                         { question_and_answer(question, ui.locale) }
                     }
+                    { lines(props) }
                     <div aria-live="polite">if props.subtitle.is_none() { { caption(props) } }</div>
                     if props.subtitle.is_none() && open.reached == example.stops.len() {
                         { conclusions(props) }
                     }
                 }
-                if let Some(subtitle) = &props.subtitle {
+                if open.has_left && let Some(subtitle) = &props.subtitle {
                     { subtitle.view(Some("subtitle")) }
                 }
             </div>
@@ -99,6 +100,16 @@ pub(crate) fn view(props: &Props) -> Html {
             }
             { navigation::view(props) }
         </section>
+    }
+}
+
+/// The step's lines so far. They are listed latest first, so that the style sheet can drop the oldest.
+fn lines(Props { open, subtitle, ui, .. }: &Props) -> Html {
+    html! {
+        <div class="lines">
+            { subtitle.as_ref().map(|subtitle| subtitle.view(Some("subtitle"))) }
+            <>{ for open.lines.iter().rev().map(|line| html! { <p class="earlier">{ line.text(ui.locale) }</p> }) }</>
+        </div>
     }
 }
 

@@ -13,7 +13,7 @@ pub(crate) mod hand_in;
 pub(crate) mod headline;
 pub(crate) mod lesson;
 pub(crate) mod panel_focus;
-mod picture_switch;
+pub(crate) mod picture_switch;
 pub(crate) mod prediction;
 pub(crate) mod progress;
 pub(crate) mod puzzle;

@@ -12,7 +12,7 @@ const RING_ICON: &str =
 const LOGS_ICON: &str = "M1.5 3H14.5V13H1.5ZM1.5 8H14.5M6 3V13M10 3V13";
 const SEQUENCE_ICON: &str = "M2 2V14M14 2V14M2 5H11L9 3M14 11H5L7 13";
 
-pub(super) fn view(shown: PictureKind, ui: &Ui) -> Html {
+pub(crate) fn view(shown: PictureKind, ui: &Ui) -> Html {
     let button = |picture: PictureKind, name: Text, icon: &'static str| {
         let name = name.text(ui.locale);
         html! {

@@ -58,7 +58,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     html! {
         <div class={classes!("tabs", (props.tab == Tab::Start).then_some("at-start"))}>
-            { props.picture.map(|picture| picture_switch::view(picture, ui)) }
+            { props.picture.filter(|_| !props.frame.is_wide).map(|picture| picture_switch::view(picture, ui)) }
             <div
                 role="tablist"
                 aria-label={controls::guide().text(ui.locale)}
@@ -107,7 +107,7 @@ fn is_offered(tab: Tab, props: &Props) -> bool {
 /// Whether the bar has room for the Rules tab. Without the tab, the rules can still be opened from a menu.
 fn has_room_for_rules(props: &Props) -> bool {
     // The verdict names a violated guarantee. Only a large layout, one that always shows the logs, fits both.
-    let verdict_needs_room = props.has_violation && (!props.frame.has_logs || props.picture.is_some());
+    let verdict_needs_room = props.has_violation && !props.frame.has_logs;
     match props.tab {
         Tab::Rules => true,
         // The first screen has as few controls as possible.

@@ -23,9 +23,18 @@ pub(crate) struct Props {
     pub(crate) presets: Part,
     /// The contents of the "More" menu.
     pub(crate) more: Part,
+    /// The control that chooses another picture, if it belongs in this row.
+    pub(crate) picture_switch: Part,
 }
 
-pub(crate) fn view(Props { state, presets, more }: &Props) -> Html {
+pub(crate) fn view(
+    Props {
+        state,
+        presets,
+        more,
+        picture_switch,
+    }: &Props,
+) -> Html {
     let ui = &state.ui;
     // Controls without a button in this row are skipped.
     let buttons = ALL
@@ -43,6 +52,7 @@ pub(crate) fn view(Props { state, presets, more }: &Props) -> Html {
             // when empty, so Yew keeps the other buttons, and a click that has begun on one is not lost.
             if let Some(&server) = old_leader { { old_leader_button(server, state) } }
             <div class="rest">
+                { picture_switch.html() }
                 if is_quiz_on(state) {
                     <button
                         class="asking"

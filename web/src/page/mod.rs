@@ -35,7 +35,7 @@ use raft_playground::picture::Picture;
 use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use yew::prelude::*;
 
-use crate::guide::{first_steps, tabs, trace};
+use crate::guide::{first_steps, picture_switch, tabs, trace};
 use crate::menus::controls::RowState;
 use crate::menus::{actions, header};
 use crate::page::panels::Panels;
@@ -318,11 +318,22 @@ impl Page<'_> {
                     state: self.row_state(),
                     presets: self.lazy_menu(parts::menus::presets),
                     more: self.lazy_menu(parts::menus::more_actions),
+                    picture_switch: self.picture_switch_below_picture().unwrap_or_default(),
                 };
                 Part::new(actions::view, props)
             }
             None => Part::default(),
         }
+    }
+
+    /// Below the ring, the tabs have this control, and in a figure its own row has.
+    fn picture_switch_below_picture(&self) -> Option<Part> {
+        let Appearance { show, frame, .. } = self.appearance;
+        let picture = self
+            .switchable_picture()
+            .filter(|_| show == PartSet::ALL && frame.is_wide)?;
+        let view = |(picture, ui): &(PictureKind, Ui)| picture_switch::view(*picture, ui);
+        Some(Part::new(view, (picture, self.ui.clone())))
     }
 
     /// Whether an embed has cut links, but not the row of actions with its Heal button.

@@ -236,7 +236,7 @@ impl Appearance {
     pub(super) fn has_logs_below(&self, tab: Tab, scene: &Scene) -> bool {
         let has_room = match tab {
             Tab::Start | Tab::Story => self.frame.fits_logs,
-            Tab::Example if self.offers_pictures(scene) => self.frame.has_logs_below_captions,
+            Tab::Example if self.offers_pictures(scene) => self.frame.fits_logs,
             // These tabs are pictures themselves.
             Tab::Sequence | Tab::Logs => false,
             _ => self.frame.has_logs,

@@ -7,7 +7,6 @@
 const LOG_ROW: f64 = 41.0;
 /// The height that the page needs apart from those rows; see [`Frame::has_logs`] and [`Frame::fits_logs`].
 const HEIGHT_WITH_ANY_TAB: f64 = 515.0;
-const HEIGHT_WITH_CAPTIONS: f64 = 680.0;
 const HEIGHT_WITH_SHORT_TAB: f64 = 435.0;
 /// A row's height and the remaining height when presenting, before the zoom.
 const AUDIENCE_LOG_ROW: f64 = 30.0;
@@ -30,9 +29,8 @@ pub struct Frame {
     pub is_wide: bool,
     /// Whether the logs fit below the guide's tabs.
     pub has_logs: bool,
-    /// Whether they even fit below an example's longest caption and its conclusions.
-    pub has_logs_below_captions: bool,
-    /// Whether they at least fit below the first steps and the list of events, so that they need no tab of their own.
+    /// Whether they at least fit below the first steps, an example and the list of events, so that they need no tab of
+    /// their own.
     pub fits_logs: bool,
     /// Whether the area is so short that the lanes must be compact.
     pub is_low: bool,
@@ -55,7 +53,6 @@ impl Frame {
         Frame {
             is_wide,
             has_logs: is_wide && height >= HEIGHT_WITH_ANY_TAB + rows,
-            has_logs_below_captions: is_wide && height >= HEIGHT_WITH_CAPTIONS + rows,
             fits_logs: is_wide && height >= HEIGHT_WITH_SHORT_TAB + rows,
             // In a shorter area, full-size lanes would squeeze the ring until its labels were too small.
             is_low: height < f64::max(LOW_HEIGHT, HEIGHT_WITHOUT_LANES + HEIGHT_PER_LANE * servers as f64),
@@ -70,7 +67,6 @@ impl Frame {
         let has_logs = frame.is_wide && height / zoom >= needed;
         Frame {
             has_logs,
-            has_logs_below_captions: has_logs,
             fits_logs: has_logs,
             has_editor_column: false,
             ..frame

@@ -4,7 +4,7 @@
 //! and the lines that there is no time to read are left out.
 
 use playground_model::Subtitle;
-use playground_text::Locale;
+use playground_text::{Locale, Text};
 use raft_sim::Moment;
 
 use super::beats::Beat;
@@ -231,6 +231,17 @@ impl Film {
             is_past,
             focus: if is_past { None } else { beat.focus.clone() },
         })
+    }
+
+    /// The lines that have come before the one on screen.
+    pub(super) fn earlier_lines(&self, real_us: u64) -> impl Iterator<Item = &Text> {
+        let begun = self.lines.partition_point(|line| line.from_us <= real_us.cast_signed());
+        let is_on_screen = self.line_index(real_us).is_some();
+        self.lines().take(begun - usize::from(is_on_screen))
+    }
+
+    pub(super) fn lines(&self) -> impl Iterator<Item = &Text> {
+        self.lines.iter().map(|line| &line.beat.text)
     }
 
     /// The line on screen, for a film that takes over at `real_us`.

@@ -22,7 +22,7 @@ mod story;
 
 use playground_model::example::Outline;
 use playground_model::{Layers, Subtitle};
-use playground_text::Locale;
+use playground_text::{Locale, Text};
 use raft_sim::Moment;
 
 pub use cue::{Cue, Footage, Sight};
@@ -146,6 +146,11 @@ impl Director {
         self.film.position(self.played_us)
     }
 
+    /// Goes to the end of the film at once.
+    pub(crate) fn finish(&mut self) {
+        self.played_us = self.film.real_us();
+    }
+
     /// Keeps the lines in step with playback at a constant speed, which has its own clock.
     pub(crate) fn follow(&mut self, now_us: u64) {
         self.played_us = self.film.pace().real_us_at(now_us);
@@ -164,6 +169,14 @@ impl Director {
 
     pub(crate) fn subtitle(&self) -> Option<Subtitle> {
         self.film.subtitle(self.played_us)
+    }
+
+    pub(crate) fn earlier_lines(&self) -> Vec<Text> {
+        self.film.earlier_lines(self.played_us).cloned().collect()
+    }
+
+    pub(crate) fn all_lines(&self) -> Vec<Text> {
+        self.film.lines().cloned().collect()
     }
 }
 

@@ -103,7 +103,7 @@ impl Session {
 
     pub(super) fn skip_to_stop(&mut self) {
         if let Some(target) = self.run_target() {
-            self.bench.playhead.cut();
+            self.bench.playhead.playback.director.finish();
             self.pause_at_stop_before(target);
         }
     }
@@ -159,7 +159,8 @@ impl Session {
         self.bench.playhead.play_to_moment(stop);
         self.bench.playhead.pause();
         if caption == Some(stop) {
-            self.in_example(|open, _| open.arrive_at_stop());
+            let lines = self.bench.playhead.playback.director.all_lines();
+            self.in_example(|open, _| open.arrive_after(lines));
             self.bench.playhead.cut();
         }
         if page_goal == Some(stop) {

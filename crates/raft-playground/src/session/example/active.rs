@@ -18,6 +18,7 @@ use std::rc::Rc;
 
 use playground_model::example::{Example, ExampleKind, Outline, Stop};
 use playground_model::sequence::Plot;
+use playground_text::Text;
 use raft_core::Instant;
 use raft_sim::{Config, Moment, Recording, Timeline};
 
@@ -41,6 +42,8 @@ pub(crate) struct ActiveExample {
     reached: usize,
     /// Whether playback is on its way to the next stop.
     is_running: bool,
+    /// The lines on the way to the current stop, if playback has led there.
+    told: Vec<Text>,
     /// The stop to which a replay is on its way.
     replayed: Option<usize>,
     /// The tour step or the puzzle attempt that the user is working on.
@@ -91,6 +94,7 @@ impl ActiveExample {
             config_before,
             reached: 0,
             is_running: false,
+            told: Vec::new(),
             replayed: None,
             task: None,
             is_unguided: false,
@@ -292,6 +296,12 @@ impl ActiveExample {
         self.is_running.then_some(&stop.outline)
     }
 
+    /// Like [`ActiveExample::arrive_at_stop`], and keeps the lines that have led there.
+    pub(crate) fn arrive_after(&mut self, lines: Vec<Text>) {
+        self.arrive_at_stop();
+        self.told = lines;
+    }
+
     /// Called when playback reaches the next stop, or the user completes a tour step.
     pub(crate) fn arrive_at_stop(&mut self) {
         self.set_reached(self.reached + 1);
@@ -341,6 +351,7 @@ impl ActiveExample {
     /// Ends the run and the task, with `reached` stops passed.
     fn set_reached(&mut self, reached: usize) {
         self.reached = reached;
+        self.told.clear();
         self.replayed = None;
         self.is_running = false;
         self.task = None;
