@@ -115,7 +115,7 @@ fn the_course_uses_two_stage_elections_once_it_has_explained_them() {
         .position(|included| included.name == "course-two-stages")
         .expect("the course explains two-stage elections");
     for (index, included) in course.iter().enumerate() {
-        let is_two_stage = included.scenario().config.raft.election_style == ElectionStyle::TWO_STAGE;
+        let is_two_stage = included.scenario().config.raft.election_style != ElectionStyle::Standard;
         assert_eq!(is_two_stage, index >= explained, "{}", included.name);
     }
 }

@@ -331,7 +331,7 @@ fn voter_mark(center: Point, is_counted: bool) -> Vec<Shape> {
 fn state_meaning(state: EntryState) -> Option<Text> {
     match state {
         EntryState::Committed => Some(picture::key_committed()),
-        EntryState::Uncommitted => Some(picture::key_uncommitted()),
+        EntryState::Uncommitted => Some(picture::not_known_to_be_committed()),
         EntryState::NotDurable | EntryState::CommittedElsewhere => Some(picture::key_not_durable()),
         EntryState::Kept => Some(picture::key_kept()),
         EntryState::Unknown => None,
