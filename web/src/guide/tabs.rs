@@ -36,6 +36,8 @@ pub(crate) struct Props {
     pub(crate) verdict: Part,
     /// The picture on screen, if the reader can choose another.
     pub(crate) picture: Option<PictureKind>,
+    /// Whether the control for that is in this bar.
+    pub(crate) has_picture_switch: bool,
     pub(crate) ui: Ui,
 }
 
@@ -58,7 +60,7 @@ pub(crate) fn view(props: &Props) -> Html {
     };
     html! {
         <div class={classes!("tabs", (props.tab == Tab::Start).then_some("at-start"))}>
-            { props.picture.filter(|_| !props.frame.is_wide).map(|picture| picture_switch::view(picture, ui)) }
+            { props.picture.filter(|_| props.has_picture_switch).map(|picture| picture_switch::view(picture, ui)) }
             <div
                 role="tablist"
                 aria-label={controls::guide().text(ui.locale)}
@@ -107,7 +109,8 @@ fn is_offered(tab: Tab, props: &Props) -> bool {
 /// Whether the bar has room for the Rules tab. Without the tab, the rules can still be opened from a menu.
 fn has_room_for_rules(props: &Props) -> bool {
     // The verdict names a violated guarantee. Only a large layout, one that always shows the logs, fits both.
-    let verdict_needs_room = props.has_violation && !props.frame.has_logs;
+    let has_switch = props.picture.is_some() && props.has_picture_switch;
+    let verdict_needs_room = props.has_violation && (!props.frame.has_logs || has_switch);
     match props.tab {
         Tab::Rules => true,
         // The first screen has as few controls as possible.

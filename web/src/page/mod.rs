@@ -27,7 +27,7 @@ pub(crate) mod state;
 use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
-use raft_playground::model::example::ExampleKind;
+use raft_playground::model::example::{ExampleKind, OpenExample};
 use raft_playground::model::library::Library;
 use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::model::{Layer, Layers, LinkView, PartSet, Scene, ServerView, Target};
@@ -92,7 +92,14 @@ impl Page<'_> {
         if self.appearance.is_full_page && self.tab() == Tab::Start {
             return self.appearance.layers.for_newcomers().with(Layer::Values);
         }
-        self.appearance.layers.for_scene(self.scene)
+        let layers = self.appearance.layers.for_scene(self.scene);
+        // Pointers that move would compete with an example's lines. An example about them has its table on the stage.
+        let is_followed = self.scene.example.as_ref().is_some_and(OpenExample::is_followed);
+        if is_followed && self.has_logs_below() && self.switchable_picture().is_some() {
+            layers.for_newcomers()
+        } else {
+            layers
+        }
     }
 
     /// Whether the embed fits the figure layout. Tasks, lessons, traces, the rules and the list of events all need a
@@ -214,6 +221,7 @@ impl Page<'_> {
             has_first_steps: self.appearance.is_full_page,
             example: self.example_tab_label(),
             picture: self.switchable_picture(),
+            has_picture_switch: !self.has_wide_stage(),
             has_rules: scene.trace.is_none(),
             has_script: self.is_editing() && !frame.has_editor_column,
             is_editing: self.is_editing(),
@@ -326,12 +334,14 @@ impl Page<'_> {
         }
     }
 
-    /// Below the ring, the tabs have this control, and in a figure its own row has.
-    fn picture_switch_below_picture(&self) -> Option<Part> {
+    /// Whether the row below the picture has room for the choice of picture. Otherwise the tabs have it.
+    fn has_wide_stage(&self) -> bool {
         let Appearance { show, frame, .. } = self.appearance;
-        let picture = self
-            .switchable_picture()
-            .filter(|_| show == PartSet::ALL && frame.is_wide)?;
+        show == PartSet::ALL && frame.has_editor_column && !self.is_editing()
+    }
+
+    fn picture_switch_below_picture(&self) -> Option<Part> {
+        let picture = self.switchable_picture().filter(|_| self.has_wide_stage())?;
         let view = |(picture, ui): &(PictureKind, Ui)| picture_switch::view(*picture, ui);
         Some(Part::new(view, (picture, self.ui.clone())))
     }
