@@ -236,7 +236,7 @@ test("on a phone, a log table has a key, whole values, and notes beside roles", 
     '<raft-playground src="figure.raft" step="2"></raft-playground>',
     LOGS_SCRIPT,
   );
-  await expect(host.locator(".table-key")).toContainText(t("picture.key_committed"));
+  await expect(host.locator(".table-key")).toContainText(t("picture.key_uncommitted"));
   await expect(host.locator(".who").first().locator("button, span")).toHaveText([
     "rabbit@host-1",
     t("ring.leader"),

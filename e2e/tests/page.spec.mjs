@@ -7,23 +7,29 @@ import { holdRequests } from "../network.mjs";
 import { t, zh } from "../texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
-const SERVER_COUNT = 5;
 /** 2^64 - 1. */
 const SEED_MAX = "18446744073709551615";
 
-test("a first step describes its action, and shows a shortcut only if it has the same effect", async ({ page }) => {
+test("without a majority, the first steps say how to restart a server", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   const step = playground.host.locator(".first-steps .instruction button");
-  const leader = await playground.leader();
-  const follower = (leader % SERVER_COUNT) + 1;
-  await playground.writeButton().click();
-  // The X key would crash the leader, just like the step.
-  await expect(step.locator("small").last()).toHaveText("X");
+  for (const server of [1, 2, 3]) await playground.shape(server).click();
+  await expect(step).toHaveText(t("first_steps.restart_one"));
 
-  // Crash a follower. X now acts on that server.
-  await playground.shape(follower).click();
-  await expect(step.locator("small").last(), "X would restart the follower").toBeEmpty();
+  await step.click();
+  await expect(step).not.toHaveText(t("first_steps.restart_one"));
+  const { servers } = await playground.snapshot();
+  expect(servers.filter(({ role }) => role === "crashed")).toHaveLength(2);
+});
+
+test("the way back to an example stays visible below a panel", async ({ page }) => {
+  const playground = await Playground.openPaused(page, "index.html#example=partition&step=2");
+  await playground.shape(4).click();
+  await playground.host.locator(".tabs .verdict").click();
+  await expect(playground.host.locator(".panel")).toBeVisible();
+  await playground.button(t("examples.back_to_example")).click();
+  await expect(playground.host.locator(".example")).toContainText("which entry will stay");
 });
 
 test("a first step clicked too early waits for a leader", async ({ page }) => {

@@ -158,7 +158,7 @@ fn section(props: &Props, chapter: &Chapter, starts_open: bool) -> Html {
 fn part(props: &Props, title: &str, examples: &[Rc<Example>]) -> Html {
     html! {
         <li>
-            <h3>{ title }</h3>
+            <b>{ title }</b>
             <>{ for examples.iter().map(|example| example_button(props, example, None)) }</>
         </li>
     }
