@@ -46,8 +46,10 @@ pub const LARGE_CELL_HEIGHT: f64 = 35.0;
 const ENLARGEMENT: f64 = 1.2;
 /// The height of the line that spans the committed entries, with its label. The rows shrink to make room for it.
 pub const SPAN_HEIGHT: f64 = 26.0;
-/// The space between a row's top and its cells.
-const CELL_TOP: f64 = 5.0;
+/// The least space between two rows of large cells, and the space above a cell that has pointers below it. A pointer is
+/// much closer to its own cell than to the next row's.
+const ABOVE_LARGE_CELL: f64 = 5.0;
+const ABOVE_CELL: f64 = 8.0;
 const MARGIN: f64 = 10.0;
 /// The space between two cells.
 const GAP: f64 = 3.0;
@@ -73,7 +75,7 @@ fn row_and_cell_heights(style: TableStyle, rows: usize) -> (f64, f64) {
         TableStyle::Plain => (ROW_HEIGHT, LARGE_CELL_HEIGHT),
         TableStyle::CommitSpan => {
             let row = ROW_HEIGHT - SPAN_HEIGHT / rows as f64;
-            (row, LARGE_CELL_HEIGHT.min(row - CELL_TOP))
+            (row, LARGE_CELL_HEIGHT.min(row - ABOVE_LARGE_CELL))
         }
     }
 }
@@ -81,6 +83,7 @@ fn row_and_cell_heights(style: TableStyle, rows: usize) -> (f64, f64) {
 struct Row<'a> {
     log: &'a LogRow,
     server: &'a ServerView,
+    /// The top of the cells.
     top: f64,
     cell_height: f64,
     pointers: Vec<Pointer>,
@@ -89,7 +92,7 @@ struct Row<'a> {
 impl Row<'_> {
     /// The vertical center of the cells.
     fn middle(&self) -> f64 {
-        self.top + CELL_TOP + self.cell_height / 2.0
+        self.top + self.cell_height / 2.0
     }
 }
 
@@ -109,7 +112,7 @@ impl Picture {
         let grid = self.lay_out_grid(scene, &rows, headings.right, grid_width);
 
         // Draw the background: the corner's labels, the stripes, the span below the last row, and the highlights.
-        let mut marks = self.corner_labels(scene);
+        let mut marks = self.corner_labels(scene, &headings);
         draw_stripes(&rows, style, width, &mut marks);
         if style == TableStyle::CommitSpan {
             let bottom = HEAD_HEIGHT + ROW_HEIGHT * rows.len() as f64;
@@ -143,7 +146,7 @@ impl Picture {
             self.draw_lag(scene, row, &grid, &mut marks);
             self.draw_entries(scene, row, &grid, has_large_labels, &mut marks);
             for &pointer in &row.pointers {
-                marks.extend(self.pointer_marks(pointer, &grid, row.top));
+                marks.extend(self.pointer_marks(pointer, &grid, row));
             }
             if has_states {
                 marks.extend(self.state_machine_marks(row.log, Point::new(states_left, row.middle())));
@@ -171,6 +174,11 @@ impl Picture {
     fn table_rows<'a>(&self, scene: &'a Scene, style: TableStyle) -> Vec<Row<'a>> {
         let omissions = scene.presentation().omissions;
         let (row_height, cell_height) = row_and_cell_heights(style, omissions.rows_left(scene.logs.len()));
+        let above_cell = if style == TableStyle::Pointers {
+            ABOVE_CELL
+        } else {
+            ABOVE_LARGE_CELL
+        };
         let mut rows = Vec::new();
         for (log, server) in scene.logs.iter().zip(scene.servers.iter()) {
             if omissions.hides_row(log.server) {
@@ -181,7 +189,7 @@ impl Picture {
                 TableStyle::Pointers => log.pointers(is_leader, scene.steps_back(), self.layers, omissions),
                 TableStyle::Plain | TableStyle::CommitSpan => Vec::new(),
             };
-            let top = HEAD_HEIGHT + row_height * rows.len() as f64;
+            let top = HEAD_HEIGHT + above_cell + row_height * rows.len() as f64;
             rows.push(Row {
                 log,
                 server,
@@ -282,7 +290,7 @@ fn draw_stripes(rows: &[Row], style: TableStyle, width: f64, marks: &mut Vec<Mar
     let stripe = |area| Mark::plate(area, 0.0, Some(MUTED), None).faded(STRIPE_OPACITY);
     if style == TableStyle::Pointers {
         for row in rows.iter().step_by(2) {
-            marks.push(stripe(Rect::new(0.0, row.top, width, ROW_HEIGHT)));
+            marks.push(stripe(Rect::new(0.0, row.top - ABOVE_CELL, width, ROW_HEIGHT)));
         }
     } else {
         for row in rows.iter().filter(|row| row.server.role == Role::Leader) {

@@ -8,7 +8,7 @@
 
 use playground_model::{Scene, Target};
 
-use super::{CELL_HEIGHT, CELL_TOP, GAP, MARGIN, NAME_ROOM, Row, entry_view};
+use super::{CELL_HEIGHT, GAP, MARGIN, NAME_ROOM, Row, entry_view};
 use crate::Picture;
 use crate::layout::Rect;
 
@@ -36,16 +36,11 @@ pub(super) struct Grid {
 }
 
 impl Grid {
-    /// The rectangle of a log index in the row that begins at `top`. `None` if the index has no column.
+    /// The rectangle of a log index in the row whose cells begin at `top`. `None` if the index has no column.
     pub(super) fn cell(&self, index: u64, top: f64) -> Option<Rect> {
         let nth = self.indexes.binary_search(&index).ok()?;
         let left = self.left + nth as f64 * self.column_width;
-        Some(Rect::new(
-            left,
-            top + CELL_TOP,
-            self.column_width - GAP,
-            self.cell_height,
-        ))
+        Some(Rect::new(left, top, self.column_width - GAP, self.cell_height))
     }
 
     /// The area to highlight for a target: a server's heading, a whole column or one cell. `None` if it is not shown.
@@ -58,14 +53,14 @@ impl Grid {
                 let left = MARGIN - GAP;
                 Some(Rect::new(
                     left,
-                    row_top(server)? + INSET,
+                    row_top(server)? + INSET / 2.0,
                     self.left - MARGIN - left,
                     self.cell_height - INSET,
                 ))
             }
             Target::Index(index) => Some(Rect {
                 top: INSET,
-                height: rows.last()?.top + CELL_TOP + self.cell_height - INSET,
+                height: rows.last()?.top + self.cell_height - INSET,
                 ..self.cell(index, 0.0)?
             }),
             Target::Entry { server, index } => self.cell(index, row_top(server)?),

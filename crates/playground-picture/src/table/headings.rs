@@ -14,6 +14,8 @@ use crate::{Mark, Picture};
 const HEADINGS_SHARE_MAX: f64 = 0.4;
 /// The distance between a heading's two lines.
 const LINE_HEIGHT: f64 = 14.0;
+/// The space between the corner's two labels.
+const CORNER_GAP: f64 = 6.0;
 const NOTE_FONT: Font = Font::regular(12.0);
 
 /// The layout of the rows' headings.
@@ -27,22 +29,29 @@ pub(super) struct Headings {
 }
 
 impl Picture {
-    /// The two lines in the top left corner, which explain the indexes and the terms.
-    pub(super) fn corner_labels(&self, scene: &Scene) -> Vec<Mark> {
-        const FIRST_LINE: Point = Point::new(MARGIN, 7.5);
-        const SECOND_LINE: Point = Point::new(MARGIN, HEAD_HEIGHT - 6.0);
-        let mut marks = vec![text_at(self.localize(&logs::index_axis()), BOLD, MUTED, FIRST_LINE)];
-
-        let shows_only_terms = scene.cluster.shows_only_terms;
-        if self.layers.has(Layer::Terms) && (self.layers.has(Layer::Key) || !shows_only_terms) {
-            let key = if shows_only_terms {
-                logs::numbers_are_terms()
-            } else {
-                controls::term_key()
-            };
-            marks.push(text_at(self.localize(&key), POINTER_FONT, MUTED, SECOND_LINE));
+    /// The top left corner explains the indexes and the terms. In a narrow table, it explains only the terms.
+    pub(super) fn corner_labels(&self, scene: &Scene, headings: &Headings) -> Vec<Mark> {
+        let mut start = Point::new(MARGIN, HEAD_HEIGHT / 2.0);
+        let mut marks = Vec::new();
+        if !headings.is_stacked {
+            let title = self.localize(&logs::index_axis());
+            let width = BOLD.width(&title);
+            marks.push(text_at(title, BOLD, MUTED, start));
+            start.x += width + CORNER_GAP;
         }
+        marks.extend(self.term_key(scene).map(|key| text_at(key, POINTER_FONT, MUTED, start)));
         marks
+    }
+
+    fn term_key(&self, scene: &Scene) -> Option<String> {
+        let shows_only_terms = scene.cluster.shows_only_terms;
+        let key = if shows_only_terms {
+            logs::numbers_are_terms()
+        } else {
+            controls::term_key()
+        };
+        let is_shown = self.layers.has(Layer::Terms) && (self.layers.has(Layer::Key) || !shows_only_terms);
+        is_shown.then(|| self.localize(&key))
     }
 
     /// Lays out the headings of a table of this width, so that they line up in all rows, and with those of `peers`.
@@ -64,7 +73,12 @@ impl Picture {
         let right = if is_stacked {
             (title_left - MARGIN).max(MARGIN + titles_width)
         } else {
-            title_left + titles_width
+            let key_width = self
+                .term_key(scene)
+                .map_or(0.0, |key| CORNER_GAP + POINTER_FONT.width(&key));
+            // The corner may reach into the margin, because the first index is in the middle of its column.
+            let corner_right = BOLD.width(&self.localize(&logs::index_axis())) + key_width;
+            corner_right.max(title_left + titles_width)
         };
 
         // A note takes the second line, so its row keeps the role beside the name.

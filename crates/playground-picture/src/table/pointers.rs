@@ -5,7 +5,7 @@ use playground_model::table::{Pointer, committed_columns};
 use playground_text::logs;
 
 use super::grid::Grid;
-use super::{CELL_HEIGHT, CELL_TOP, FONT, GAP, POINTER_FONT, SPAN_HEIGHT, text_at};
+use super::{CELL_HEIGHT, FONT, GAP, POINTER_FONT, Row, SPAN_HEIGHT, text_at};
 use crate::glyph::Glyph;
 use crate::layout::{Curve, Point};
 use crate::palette::{INK, MUTED, PANEL, Shade};
@@ -16,14 +16,16 @@ use crate::{Mark, Picture};
 const TRIANGLE_SIZE: f64 = 4.5;
 const HOLE_SIZE: f64 = 2.5;
 /// The distance from a triangle's center to the cell above it, and to the name or the arrow beside it.
-const CELL_DISTANCE: f64 = 7.5;
+const CELL_DISTANCE: f64 = 6.0;
 const SIDE_DISTANCE: f64 = 7.0;
+const CELL_RADIUS: f64 = 5.0;
 
 impl Picture {
-    /// A named triangle below a cell of the row that begins at `top`. If the pointer has stepped back, an arrow leads
+    /// A named triangle below a cell of the row. If the pointer has stepped back, an arrow leads
     /// to it from a hollow triangle at its earlier index.
-    pub(super) fn pointer_marks(&self, pointer: Pointer, grid: &Grid, top: f64) -> Vec<Mark> {
-        let y = top + CELL_TOP + CELL_HEIGHT + CELL_DISTANCE;
+    pub(super) fn pointer_marks(&self, pointer: Pointer, grid: &Grid, row: &Row) -> Vec<Mark> {
+        let top = row.top;
+        let y = top + CELL_HEIGHT + CELL_DISTANCE;
         let below = |index| Some(Point::new(grid.cell(index, top)?.center().x, y));
         let Some(at) = below(pointer.index) else {
             return Vec::new();
@@ -40,6 +42,11 @@ impl Picture {
             text_at(name, POINTER_FONT, INK, at + Point::new(offset, 0.0)),
         ];
 
+        // A pointer past the end of a log points at an empty place in its row.
+        if pointer.index > row.log.last_index() {
+            let outline = |cell| Mark::plate(cell, CELL_RADIUS, None, Some(Pen::new(MUTED, 1.0).with(Dash::Dotted)));
+            marks.extend(grid.cell(pointer.index, top).map(outline));
+        }
         if let Some(from) = pointer.from.and_then(below) {
             marks.extend(arrow_back(from, at));
             marks.extend([triangle(from, TRIANGLE_SIZE, MUTED), triangle(from, HOLE_SIZE, PANEL)]);
