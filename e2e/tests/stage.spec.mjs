@@ -49,6 +49,48 @@ test("on a phone, all choices of a question are in view", async ({ page }) => {
   for (const choice of await choices.all()) await expect(choice).toBeInViewport({ ratio: 1 });
 });
 
+test.describe("an example on a phone", () => {
+  test.use({ viewport: { width: 390, height: 664 } });
+
+  test("has the cluster's controls only when the reader acts or asks", async ({ page }) => {
+    const playground = await Playground.open(page, "index.html#example=partition&step=2");
+    await playground.hurry();
+    const title = playground.host.locator(".title-row");
+    await expect(title).toContainText(t("examples.step_in_short", 2, 4));
+    await expect(playground.host.locator(".actions, .transport, .tabs")).toHaveCount(0);
+
+    await playground.button(t("controls.all_controls")).click();
+    await expect(playground.writeButton()).toBeVisible();
+    await playground.host.getByRole("tab", { name: t("examples.example") }).click();
+    await expect(title).toContainText(t("examples.step_in_short", 2, 4));
+
+    await playground.shape(4).click();
+    await expect(playground.host.locator(".timeline")).toBeVisible();
+    await playground.button(t("examples.back_to_example")).click();
+    await playground.host.locator(".choices button:visible").first().click();
+    await playground.hurry();
+    await expect(playground.host.locator(".guess")).toBeInViewport({ ratio: 1 });
+  });
+
+  test("starts on its table if it needs one, and leads on to the next example", async ({ page }) => {
+    const playground = await Playground.open(page, "index.html#example=figure-7&step=4");
+    await expect(playground.row(7)).toBeInViewport({ ratio: 0.99 });
+    await expect(playground.host.locator(".picture")).toHaveCount(0);
+    await playground.host.locator(".figure-row .primary").click();
+    await expect.poll(async () => (await playground.snapshot()).example.id).not.toBe("figure-7");
+  });
+});
+
+test("with nine servers, the Logs tab gives most of its width to the entries", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const playground = await Playground.openPaused(page, "index.html?seed=7&nodes=9&writes-per-second=20");
+  await playground.call("seek", 1_000_000);
+  await playground.host.getByRole("tab", { name: t("controls.logs") }).click();
+  const widthOf = async (selector) => (await playground.host.locator(selector).boundingBox()).width;
+  expect((await widthOf(".corner")) + (await widthOf("th.state"))).toBeLessThan(0.4 * (await widthOf(".logs")));
+  await expect(playground.row(9)).toBeInViewport({ ratio: 0.01 });
+});
+
 const PICTURES = { "controls.logs": ".logs", "sequence.tab": ".sequence", "controls.ring": ".picture" };
 
 for (const [width, height] of [
@@ -60,13 +102,15 @@ for (const [width, height] of [
     for (const example of ["partition", "figure-7"]) {
       const playground = await Playground.open(page, `index.html#example=${example}&step=1`);
       await playground.hurry();
-      const ring = playground.host.locator(".picture");
-      const box = await ring.boundingBox();
+      const picture = playground.host.locator(".picture, .table-instead");
+      const box = await picture.boundingBox();
+      expect(box.height).toBeGreaterThanOrEqual(height / 2);
       for (const step of [1, 2, 3, 4]) {
         await playground.call("command", `--example=${example}&step=${step}`);
-        await expect(playground.host.locator(".progress .reached")).toHaveCount(step);
-        await expect(playground.host.locator(".said > [aria-live]")).toBeInViewport({ ratio: 0.99 });
-        expect(await ring.boundingBox()).toEqual(box);
+        await expect.poll(async () => (await playground.snapshot()).example.step).toBe(step);
+        await playground.hurry();
+        await expect(playground.host.locator(":is(.said, .caption) [aria-live]")).toBeInViewport({ ratio: 0.99 });
+        expect(await picture.boundingBox()).toEqual(box);
       }
     }
     await expect(page.getByText(t("logs.lowest_next_index"), { exact: true }).last()).toBeInViewport({ ratio: 0.99 });

@@ -7,6 +7,7 @@ crate::texts! {
     // Shown for an embedded playground that has the focus.
     enter = "Enter: use the playground. Tab: skip it.", "按 Enter 键操作演练场，按 Tab 键继续阅读。";
     open_in_full = "Full page ↗", "在新页面打开 ↗";
+    all_controls = "Show all controls", "显示全部控件";
     /// The name of the other language, in that language.
     other_language = "中文", "English";
     /// The language button's tooltip, in the other language.

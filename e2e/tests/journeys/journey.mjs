@@ -63,7 +63,7 @@ export class Visitor extends Playground {
   constructor(page) {
     super(page.locator("raft-playground"));
     this.page = page;
-    this.guide = this.host.locator(".example");
+    this.guide = this.host.locator(".example, .as-page .caption .now");
   }
 
   static async arrive(page, address = "") {

@@ -120,7 +120,7 @@ journey("an operator searches for a question and replies with its answer", async
   await operator.button(t("examples.examples")).click();
   await operator.host.getByRole("searchbox").fill("promote non-voters when the main site is down");
   await operator.item("Can I promote").click();
-  const answer = (visitor) => visitor.host.locator(".example .answer");
+  const answer = (visitor) => visitor.host.locator("p.answer");
   await expect(answer(operator)).toContainText("A promotion needs a working majority");
   await stop("the answer");
 

@@ -3,12 +3,13 @@
 //! All captions are rendered on top of each other, so that the box is as tall as the longest one at every step. The
 //! style sheet normally shows only the current caption.
 
+use playground_text::practice;
 use raft_playground::model::example::{OpenExample, Stop};
 use raft_playground::model::exercise::ExerciseInput;
 use yew::prelude::*;
 
-use super::prediction;
 use super::subtitle::Line;
+use super::{example, prediction};
 use crate::ui::prose::prose;
 use crate::ui::{Part, Ui};
 
@@ -20,7 +21,16 @@ pub(crate) struct Props {
     pub(crate) headline: Part,
     /// What is happening on the way to the next caption.
     pub(crate) subtitle: Option<Line>,
+    pub(crate) extras: Option<Extras>,
     pub(crate) ui: Ui,
+}
+
+/// What the page adds to its own figure's captions.
+#[derive(PartialEq)]
+pub(crate) struct Extras {
+    /// The index of the choice that the reader picked for the previous step's question.
+    pub(crate) guess: Option<usize>,
+    pub(crate) conclusions: Part,
 }
 
 pub(crate) fn view(props: &Props) -> Html {
@@ -43,7 +53,7 @@ pub(crate) fn view(props: &Props) -> Html {
     // The current caption belongs to the last stop reached. Before the first stop, the example's title is shown.
     let current_index = followed.and_then(|open| open.reached.checked_sub(1));
     let current = followed.map(|open| match current_index {
-        Some(index) => captions[index].clone(),
+        Some(index) => html! { <>{ verdict(open, props) }{ captions[index].clone() }</> },
         None => html! { <p>{ prose(&open.example.title, ui.locale) }</p> },
     });
 
@@ -52,6 +62,7 @@ pub(crate) fn view(props: &Props) -> Html {
         Some(index) => (&captions[..index], &captions[index + 1..]),
         None => (&[][..], &captions[..]),
     };
+    let page_extras = followed.zip(props.extras.as_ref());
 
     let subtitle = followed.and(props.subtitle.clone());
     let current_class = classes!(
@@ -61,14 +72,35 @@ pub(crate) fn view(props: &Props) -> Html {
     );
     html! {
         <div class={classes!("caption", is_numbered.then_some("numbered"))}>
+            { page_extras.and_then(|(open, _)| example::searched_answer(open, ui.locale)) }
             { for earlier.iter().map(|caption| html! { <div class="other told">{ caption.clone() }</div> }) }
-            <div class={current_class} aria-live="polite">{ current }</div>
+            <div class={current_class}>
+                <div aria-live="polite">{ current }</div>
+                if let Some((_, extras)) = page_extras { <div class="after">{ extras.conclusions.html() }</div> }
+            </div>
             <div class="subtitle">{ subtitle.unwrap_or_default().view(None) }</div>
             { headline }
             // The other captions are invisible, and make the height the same at every step.
             { for later.iter().map(|caption| html! { <div class="other">{ caption.clone() }</div> }) }
+            { page_extras.map(|(open, _)| room_for_verdicts(open, &captions, ui)) }
         </div>
     }
+}
+
+/// On the page, says above the caption whether the reader's guess was right.
+fn verdict(open: &OpenExample, props: &Props) -> Option<Html> {
+    example::verdict(open, props.extras.as_ref()?.guess, props.ui.locale)
+}
+
+/// An invisible copy of each caption that answers a question, below the longest verdict that it can get.
+fn room_for_verdicts(open: &OpenExample, captions: &[Html], ui: &Ui) -> Html {
+    let copy = |(question, answer): (&Stop, &Html)| {
+        let (choices, right) = question.choices()?;
+        let wrong = choices.iter().filter(|choice| **choice != choices[right]);
+        let verdict = practice::wrong(wrong.max_by_key(|choice| choice.len())?, &choices[right]);
+        Some(html! { <div class="other"><b>{ prose(&verdict.text(ui.locale), ui.locale) }</b>{ answer.clone() }</div> })
+    };
+    open.example.stops.iter().zip(&captions[1..]).filter_map(copy).collect()
 }
 
 /// Renders the caption of each [`Stop`]. An example without captions shows its description instead, at a stop that

@@ -11,19 +11,21 @@
 //! From top to bottom, the panel has a progress bar, the scrolling text, the current task if there is one, and the
 //! buttons.
 
+mod conclusions;
 mod navigation;
 
 use std::rc::Rc;
 
 use playground_text::{Locale, Text, examples as words, practice, story};
 use raft_playground::model::LogRow;
-use raft_playground::model::example::{Example, ExampleKind, OpenExample, Stop};
+use raft_playground::model::example::{ExampleKind, OpenExample, Stop};
 use raft_playground::model::exercise::{ExerciseInput, Subject};
 use raft_playground::model::library::Library;
-use raft_playground::model::prose::plain;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
+pub(crate) use self::conclusions::view as conclusions;
+pub(crate) use self::navigation::back_and_next;
 use super::subtitle::Line;
 use super::{goals, prediction};
 use crate::logs::few_entries;
@@ -64,7 +66,6 @@ pub(crate) fn view(props: &Props) -> Html {
     );
     let has_text = open.stop().is_some() || open.answer.is_some();
     let text_class = classes!("said", has_text.then_some("told"),);
-    let searched_question = open.answer.and_then(|index| example.questions.get(index));
     html! {
         <section {class} role="tabpanel" aria-label={words::example().text(ui.locale)}>
             { progress_bar(props) }
@@ -78,20 +79,15 @@ pub(crate) fn view(props: &Props) -> Html {
                 if open.has_left {
                     <p class="think">{ words::has_left().text(ui.locale) }</p>
                 } else {
-                    if let Some(question) = searched_question {
-                        { question_and_answer(question, ui.locale) }
-                    }
+                    { searched_answer(open, ui.locale) }
                     { lines(props) }
                     <div aria-live="polite">if props.subtitle.is_none() { { caption(props) } }</div>
-                    if props.subtitle.is_none() && open.reached == example.stops.len() {
-                        { conclusions(props) }
-                    }
+                    { conclusions(props) }
                 }
                 if open.has_left && let Some(subtitle) = &props.subtitle {
                     { subtitle.view(Some("subtitle")) }
                 }
             </div>
-            { room_for_captions(example, searched_question, ui.locale) }
             // Outside the scrolling area, so that it is always visible.
             if let Some(news) = &props.news {
                 { news.view(Some("task")) }
@@ -103,6 +99,18 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
+/// The example's title, step and close button, above a figure.
+pub(crate) fn title_row(Props { open, ui, .. }: &Props) -> Html {
+    let step = words::step_in_short(open.shown_number() as u64, open.stop_count() as u64);
+    html! {
+        <div class="title-row">
+            <h2>{ prose(&open.example.title, ui.locale) }</h2>
+            if open.stop_count() > 1 { <span>{ step.text(ui.locale) }</span> }
+            { ui.icon_button(&words::close(), "icon", "✕", Action::CloseExample.into()) }
+        </div>
+    }
+}
+
 /// The step's lines so far. They are listed latest first, so that the style sheet can drop the oldest.
 fn lines(Props { open, subtitle, ui, .. }: &Props) -> Html {
     html! {
@@ -111,35 +119,6 @@ fn lines(Props { open, subtitle, ui, .. }: &Props) -> Html {
             <>{ for open.lines.iter().rev().map(|line| html! { <p class="earlier">{ line.text(ui.locale) }</p> }) }</>
         </div>
     }
-}
-
-/// Invisible copies of all captions, on top of each other. On a phone, they make the panel as tall as the longest one,
-/// so that the ring can have the rest and never moves.
-fn room_for_captions(example: &Example, searched: Option<&(Rc<str>, Rc<str>)>, locale: Locale) -> Html {
-    let line = |text: &str| html! { <p data-text={plain(text, locale.names)} /> };
-    let choice = |text: &Rc<str>| html! { <i data-text={plain(text, locale.names)} /> };
-    let copy = |(index, stop): (usize, &Stop)| {
-        let question = example.stops[..index].last();
-        let verdict = question.and_then(longest_verdict).map(|verdict| verdict.text(locale));
-        html! {
-            <div class={stop.is_question.then_some("asks")}>
-                if let (0, Some((question, answer))) = (index, searched) { { line(question) }{ line(answer) } }
-                <b>{ verdict.as_deref().map(line) }</b>
-                { for stop.text.lines().map(line) }
-                { for stop.choices().into_iter().flat_map(|(choices, _)| choices).map(choice) }
-            </div>
-        }
-    };
-    html! { <div class="room" aria-hidden="true">{ for example.stops.iter().enumerate().map(copy) }</div> }
-}
-
-fn longest_verdict(question: &Stop) -> Option<Text> {
-    let (choices, right) = question.choices()?;
-    let wrong = choices.iter().filter(|choice| **choice != choices[right]);
-    Some(practice::wrong(
-        wrong.max_by_key(|choice| choice.len())?,
-        &choices[right],
-    ))
 }
 
 /// A button for each step, followed by the buttons that leave the example.
@@ -201,26 +180,6 @@ pub(super) fn replay_button(open: &OpenExample, ui: &Ui) -> Html {
     }
 }
 
-/// What follows the last caption. The example's answers open one at a time.
-fn conclusions(props: &Props) -> Html {
-    let Props { open, ui, .. } = props;
-    let questions = open.example.questions.iter().enumerate();
-    html! {
-        <>
-            { outcomes_table(&open.example, ui.locale) }
-            if !props.is_in_article {
-                { for questions.filter(|(index, _)| open.answer != Some(*index)).map(|(_, (question, answer))| html! {
-                    <details class="answer" name="answer">
-                        <summary>{ prose(question, ui.locale) }</summary>
-                        <p>{ prose(answer, ui.locale) }</p>
-                    </details>
-                }) }
-                { course_summary(props) }
-            }
-        </>
-    }
-}
-
 /// The stop's caption.
 fn caption(props: &Props) -> Html {
     let Props { open, ui, logs, .. } = props;
@@ -272,8 +231,10 @@ fn opening_question(open: &OpenExample, locale: Locale) -> Html {
     }
 }
 
-fn question_and_answer((question, answer): &(Rc<str>, Rc<str>), locale: Locale) -> Html {
-    html! { <p class="answer"><b>{ prose(question, locale) }</b>{ " " }{ prose(answer, locale) }</p> }
+/// The question that led the reader here from the search, with its answer.
+pub(super) fn searched_answer(open: &OpenExample, locale: Locale) -> Option<Html> {
+    let (question, answer) = open.example.questions.get(open.answer?)?;
+    Some(html! { <p class="answer"><b>{ prose(question, locale) }</b>{ " " }{ prose(answer, locale) }</p> })
 }
 
 /// Says whether the user's prediction for this stop was right.
@@ -285,58 +246,6 @@ pub(crate) fn verdict(open: &OpenExample, guess: Option<usize>, locale: Locale) 
     let previous_stop = open.example.stops.get(open.reached.checked_sub(2)?)?;
     let (choices, right) = previous_stop.choices()?;
     Some(prediction::verdict(choices, guess?, right, locale))
-}
-
-/// After a course's last example: the questions it answered, each linking to its example.
-fn course_summary(props: &Props) -> Option<Html> {
-    let Props { open, ui, .. } = props;
-    let course = props.library.as_ref()?.course_that_ends_with(&open.example.id)?;
-    let item = |example: &Rc<Example>| {
-        let (question, answer) = example.questions.first()?;
-        Some(html! { <li>{ example_button(props, example, question.to_string()) }{ " " }{ answer.to_string() }</li> })
-    };
-    Some(html! {
-        <section class="end">
-            <h3>{ words::end_of_course(&course.title).text(ui.locale) }</h3>
-            <ul>{ for course.examples.iter().filter_map(item) }</ul>
-        </section>
-    })
-}
-
-fn example_button(props: &Props, example: &Rc<Example>, name: String) -> Html {
-    let on_click = props.ui.click(Action::OpenExample {
-        example: example.clone(),
-        stop: 0,
-    });
-    html! { <button onclick={on_click}>{ name }</button> }
-}
-
-/// The outcomes without and with the rule, side by side.
-fn outcomes_table(example: &Example, locale: Locale) -> Html {
-    let is_on = example.has_rule_on();
-    if example.outcomes.is_empty() {
-        return Html::default();
-    }
-    // The heading of the variant that is on screen is highlighted.
-    let head = |is_shown: bool, name: Text| {
-        html! {
-            <th scope="col" class={is_shown.then_some("shown")}>{ name.text(locale) }</th>
-        }
-    };
-    html! {
-        <table class="outcomes">
-            <thead><tr><td></td>{ head(!is_on, words::rule_off()) }{ head(is_on, words::rule_on()) }</tr></thead>
-            <tbody>
-                { for example.outcomes.iter().map(|[name, off, on]| html! {
-                    <tr>
-                        <th scope="row">{ prose(name, locale) }</th>
-                        <td>{ prose(off, locale) }</td>
-                        <td>{ prose(on, locale) }</td>
-                    </tr>
-                }) }
-            </tbody>
-        </table>
-    }
 }
 
 /// The picture's highlights in words, for screen readers: "Look at S1, S3 and entry 3 in the logs."

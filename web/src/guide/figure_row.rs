@@ -14,11 +14,12 @@ use yew::prelude::*;
 
 use super::{example, picture_switch};
 use crate::menus::controls::{HEAL, PLAY_OR_PAUSE};
-use crate::ui::{Intent, Part, Ui};
+use crate::ui::{Intent, Part, Tab, Ui};
 
 // SVG paths in a 16×16 box.
 const PLAY_ICON: &str = "M5 3.5V12.5L12.5 8Z";
 const PAUSE_ICON: &str = "M5.5 3.5V12.5M10.5 3.5V12.5";
+const CONTROLS_ICON: &str = "M2 4H14M2 8H14M2 12H14M5 2.5V5.5M11 6.5V9.5M7 10.5V13.5";
 const FULL_PAGE_ICON: &str = "M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6";
 
 #[derive(PartialEq)]
@@ -33,6 +34,8 @@ pub(crate) struct Props {
     pub(crate) needs_heal: bool,
     /// The picture on screen, if the reader can choose another.
     pub(crate) picture: Option<PictureKind>,
+    /// If the figure is the page itself: its Back and Next, which lead on to other examples.
+    pub(crate) page_buttons: Option<Part>,
     pub(crate) ui: Ui,
 }
 
@@ -112,7 +115,9 @@ pub(crate) fn view(props: &Props) -> Html {
                 if matches!(props.controls, Controls::Stops { playing: true, .. }) {
                     { icon_button("icon plain pause", &controls::pause(), PAUSE_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }
                 }
-                if has_controls {
+                if props.page_buttons.is_some() {
+                    { all_controls_button(ui) }
+                } else if has_controls {
                     { full_page_button(ui) }
                 }
             </div>
@@ -142,6 +147,12 @@ fn rules_off(
     let statements: Vec<String> = rules_off.iter().map(statement).collect();
     let label = rules::off_in_short(rules_off.len() as u64).text(ui.locale);
     Some(html! { <span class="rules-off" title={statements.join("\n")}>{ label }</span> })
+}
+
+/// Any tab but the example's brings back the whole layout.
+fn all_controls_button(ui: &Ui) -> Html {
+    let on_click = Some(ui.click(Intent::Tab(Tab::Story)));
+    icon_button("icon plain", &controls::all_controls(), CONTROLS_ICON, on_click, ui)
 }
 
 fn full_page_button(ui: &Ui) -> Html {
@@ -198,7 +209,11 @@ fn prompt(props: &Props) -> Html {
     }
 }
 
-fn buttons(Props { controls, ui, .. }: &Props) -> Html {
+fn buttons(props: &Props) -> Html {
+    let Props { controls, ui, .. } = props;
+    if let Some(buttons) = &props.page_buttons {
+        return html! { <div class="buttons">{ buttons.html() }</div> };
+    }
     match controls {
         Controls::None => Html::default(),
         Controls::Stops { open, .. } => stop_buttons(open, ui),

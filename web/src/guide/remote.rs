@@ -4,7 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 /// Selectors for the texts that the audience reads (the teacher's note and the example's caption), in reading order.
-const TEXTS: [&str; 2] = [".lesson > .words-of-author", ".example > .said"];
+const TEXTS: [&str; 2] = [".lesson > .words-of-author", ".example > .said, .as-page .caption"];
 /// Overflow smaller than this is just a margin.
 const UNREAD_PX_MIN: i32 = 12;
 

@@ -53,6 +53,8 @@ pub(crate) struct Props {
     pub(crate) at_end: bool,
     /// Whether an entry shows only its term, as in the paper's figures, so that whole logs can be compared.
     pub(crate) is_terms_only: bool,
+    /// Whether the headings and the state machines are as narrow as possible.
+    pub(crate) is_narrow: bool,
     /// Whether an entry is a button that opens its details. The first screen has as few controls as possible.
     pub(crate) has_buttons: bool,
     /// Whether a click on a server crashes or restarts it, rather than opening its details.
@@ -73,6 +75,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let class = classes!(
         "scroller",
         props.is_terms_only.then_some("terms-only"),
+        props.is_narrow.then_some("narrow"),
         (props.style != TableStyle::Pointers).then_some("large-cells"),
         (props.style == TableStyle::CommitSpan).then_some("with-span")
     );
@@ -115,6 +118,11 @@ fn header(props: &Props, indexes: &[u64]) -> Html {
     } else {
         controls::term_key()
     };
+    let state_heading = if props.is_narrow {
+        logs::state_in_short()
+    } else {
+        logs::state()
+    };
     let heading = |&index: &u64| {
         let is_highlighted = props.highlight.has(Target::Index(index));
         let class = classes!("index", is_highlighted.then_some("spot-column"));
@@ -132,7 +140,7 @@ fn header(props: &Props, indexes: &[u64]) -> Html {
             <>{ for indexes.iter().map(heading) }</>
             { spacer(columns.after) }
             <td class="filler"></td>
-            <th class="state" scope="col">{ logs::state().text(ui.locale) }</th>
+            <th class="state" scope="col">{ state_heading.text(ui.locale) }</th>
         </tr>
     }
 }

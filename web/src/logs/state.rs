@@ -5,9 +5,9 @@ use raft_playground::layout;
 use raft_playground::model::LogRow;
 use yew::prelude::*;
 
-/// At most this many key-value pairs of a state machine are shown, and one on a phone, where the logs need the space.
+/// At most this many key-value pairs of a state machine are shown, and one in a narrow table.
 const PAIRS_MAX: usize = 4;
-const PAIRS_MAX_PHONE: usize = 1;
+const PAIRS_MAX_NARROW: usize = 1;
 /// The maximum total width of the pairs, in em.
 const PAIRS_EMS_MAX: f64 = 14.5;
 /// The gap after each pair.
@@ -51,8 +51,8 @@ pub(super) fn view(row: &LogRow, locale: Locale) -> Html {
     html! {
         <div class={classes!("pairs", fitting_count.is_none().then_some("long"))}>
             { for pairs.iter().take(shown).map(|pair| pair_view(pair, locale)) }
-            // The count is rendered twice, once for phones and once for wider screens. The style sheet picks one.
-            { omitted_count(&pairs, PAIRS_MAX_PHONE, "than-few") }
+            // The count is rendered for both a narrow and a wide table. The style sheet picks one.
+            { omitted_count(&pairs, PAIRS_MAX_NARROW, "than-few") }
             { omitted_count(&pairs, shown, "than-many") }
         </div>
     }

@@ -73,6 +73,7 @@ fn invitation(page: &Page) -> Option<Part> {
         can_start_over: page.has_acted,
         left_stop: None,
         picture: None,
+        page_buttons: None,
         needs_heal: page.needs_heal_button(),
         ui: page.ui.clone(),
     };

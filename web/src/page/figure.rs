@@ -7,6 +7,8 @@
 //! A figure *has stops* if it shows an example's captions. Its controls are then Back and Next. If the reader changes
 //! the cluster, they have *left* the example, and get the cluster's controls instead.
 //!
+//! On a phone, the page shows an example in this layout, with a title and the ways on to other examples.
+//!
 //! A [`Part`] is a view function together with its properties. The default one renders nothing.
 
 use raft_playground::model::sequence_options::PictureKind;
@@ -16,17 +18,27 @@ use raft_playground::view::narration;
 use yew::prelude::*;
 
 use super::{Page, parts};
-use crate::guide::caption;
 use crate::guide::figure_row::{self, Controls, Prompt};
+use crate::guide::{caption, example};
 use crate::logs::table_key;
 use crate::ui::Part;
 
+/// The parts of the figure. The page's own figure has those of a plain embed.
+fn shown_parts(page: &Page) -> PartSet {
+    if page.is_phone_figure() {
+        PartSet::ARTICLE
+    } else {
+        page.appearance.show
+    }
+}
+
 /// The CSS classes that tell the style sheets which parts the figure has.
 pub(super) fn classes(page: &Page) -> Classes {
-    let show = page.appearance.show;
+    let show = shown_parts(page);
     classes!(
         "article",
         "as-figure",
+        page.is_phone_figure().then_some("as-page"),
         show.has(PartSet::RING).then_some("has-ring"),
         show.has(PartSet::LOGS).then_some("has-logs"),
         show.has(PartSet::SEQUENCE).then_some("has-sequence"),
@@ -40,7 +52,7 @@ pub(super) fn classes(page: &Page) -> Classes {
 
 /// Renders the figure's parts from top to bottom.
 pub(super) fn view(page: &Page) -> Html {
-    let show = page.appearance.show;
+    let show = shown_parts(page);
     let has_timeline =
         show.has(PartSet::TIME) || (show.has(PartSet::CONTROLS) && page.appearance.layers.has(Layer::FigureTimeline));
     let replacement = page.appearance.replacement;
@@ -48,6 +60,7 @@ pub(super) fn view(page: &Page) -> Html {
     let part_if = |is_shown: bool, part: fn(&Page) -> Part| if is_shown { part(page) } else { Part::default() };
     html! {
         <>
+            { example_part(page, example::title_row).unwrap_or_default().html() }
             // The stage is the ring. It gets no row of actions, because those are in the control row.
             if pictures.has(PartSet::RING) { { page.stage(Html::default()) } }
             if replacement == Some(PictureKind::Logs) {
@@ -68,6 +81,15 @@ pub(super) fn view(page: &Page) -> Html {
     }
 }
 
+/// A part of the page's guide to an example, which an embedded figure does without.
+fn example_part(page: &Page, view: fn(&example::Props) -> Html) -> Option<Part> {
+    if !page.is_phone_figure() {
+        return None;
+    }
+    let open = page.scene.example.clone()?;
+    Some(Part::new(view, parts::guide::example_props(page, open)))
+}
+
 pub(super) fn has_stops(page: &Page) -> bool {
     let open = page.scene.example.as_ref();
     page.appearance.show.has_captions() && open.is_some_and(|open| open.example.has_captions())
@@ -75,7 +97,7 @@ pub(super) fn has_stops(page: &Page) -> bool {
 
 /// Whether the log table gets a key that explains its marks.
 fn has_table_key(page: &Page) -> bool {
-    let show = page.appearance.show;
+    let show = shown_parts(page);
     show.has(PartSet::LOGS) && !show.has(PartSet::RING) && page.appearance.layers.has(Layer::Key)
 }
 
@@ -97,6 +119,10 @@ fn caption(page: &Page) -> Part {
         is_numbered: page.appearance.show.has(PartSet::SEQUENCE) && is_numbered_live(page.appearance.layers),
         headline: parts::headline(page),
         subtitle: parts::subtitle(page),
+        extras: example_part(page, example::conclusions).map(|conclusions| caption::Extras {
+            guess: guess(page),
+            conclusions,
+        }),
         ui: page.ui.clone(),
     };
     Part::new(caption::view, props)
@@ -127,6 +153,7 @@ fn control_row(page: &Page) -> Option<Part> {
             .map(|open| open.reached.saturating_sub(1)),
         needs_heal,
         picture: page.switchable_picture(),
+        page_buttons: example_part(page, example::back_and_next),
         ui: page.ui.clone(),
     };
     Some(Part::new(figure_row::view, props))
@@ -140,7 +167,8 @@ fn controls(page: &Page) -> Controls {
     match &scene.example {
         Some(open) if has_stops(page) && !open.has_left => Controls::Stops {
             open: open.clone(),
-            guess: guess(page),
+            // The page has room for the verdict above the caption.
+            guess: guess(page).filter(|_| !page.is_phone_figure()),
             playing: scene.playing,
         },
         _ if shows_controls || has_left_stops(page) => Controls::Cluster {

@@ -128,6 +128,12 @@ pub(crate) fn sequence_size(root: &Element) -> Option<(f64, f64)> {
     (width > 0).then(|| (f64::from(width - 1), f64::from(height - 1)))
 }
 
+/// The width of the picture and the row of actions below it, unless the layout has no stage.
+pub(crate) fn stage_width(root: &Element) -> Option<f64> {
+    let stage = root.query_selector(".stage").ok()??;
+    Some(f64::from(stage.client_width()))
+}
+
 fn set_css_number(element: &Element, name: &str, value: f64) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let rounded = (value * 100.0).round() / 100.0;

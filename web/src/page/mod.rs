@@ -3,7 +3,8 @@
 //! The app builds a [`Page`] for each render. The page keeps no state: it borrows the scene and the view [`state`], and
 //! arranges the [`parts`] in one of three layouts. The *whole* layout, for `PartSet::ALL`, has the header, the ring,
 //! the guide's tabs and the timeline. An embed that needs no panel beside its picture is a [`figure`]. Any other embed
-//! is an [`article`]. [`Page::classes`] and [`Page::view`] must choose the same layout.
+//! is an [`article`]. On a phone, the page is a figure too while the reader follows an example.
+//! [`Page::layout`] chooses.
 //!
 //! A hidden part is usually rendered as `Part::default()` instead of being left out; [`Part`] explains why.
 //!
@@ -39,11 +40,18 @@ use crate::guide::{first_steps, picture_switch, tabs, trace};
 use crate::menus::controls::RowState;
 use crate::menus::{actions, header};
 use crate::page::panels::Panels;
-use crate::page::state::Appearance;
+use crate::page::state::{Appearance, needs_ring_and_logs};
 use crate::ring;
 use crate::ring::partition_line::Partitioning;
 use crate::time::{lanes, transport};
 use crate::ui::{Part, Tab, Ui};
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Layout {
+    Whole,
+    Figure,
+    Article,
+}
 
 /// Everything that one render shows.
 pub(crate) struct Page<'a> {
@@ -69,6 +77,30 @@ pub(crate) struct Page<'a> {
 }
 
 impl Page<'_> {
+    fn layout(&self) -> Layout {
+        if self.is_phone_figure() {
+            Layout::Figure
+        } else if self.appearance.show == PartSet::ALL {
+            Layout::Whole
+        } else if self.fits_figure() {
+            Layout::Figure
+        } else {
+            Layout::Article
+        }
+    }
+
+    /// Whether the page shows an example as a figure. Acting on the cluster or opening another tab brings back the
+    /// whole layout.
+    fn is_phone_figure(&self) -> bool {
+        let is_followed = |open: &OpenExample| open.is_followed() && open.example.has_captions();
+        self.appearance.frame.is_phone
+            && self.appearance.show == PartSet::ALL
+            && self.switchable_picture().is_some()
+            && self.scene.example.as_ref().is_some_and(is_followed)
+            && self.tab() == Tab::Example
+            && !self.is_editing()
+    }
+
     fn tab(&self) -> Tab {
         self.appearance.shown_tab(self.panels, self.scene)
     }
@@ -93,9 +125,13 @@ impl Page<'_> {
             return self.appearance.layers.for_newcomers().with(Layer::Values);
         }
         let layers = self.appearance.layers.for_scene(self.scene);
-        // Pointers that move would compete with an example's lines. An example about them has its table on the stage.
+        // Pointers that move would compete with an example's lines. An example about them asks for the table.
         let is_followed = self.scene.example.as_ref().is_some_and(OpenExample::is_followed);
-        if is_followed && self.has_logs_below() && self.switchable_picture().is_some() {
+        if is_followed
+            && self.has_logs_below()
+            && self.switchable_picture().is_some()
+            && !needs_ring_and_logs(self.scene)
+        {
             layers.for_newcomers()
         } else {
             layers
@@ -120,7 +156,7 @@ impl Page<'_> {
     }
 
     fn is_captioned_figure(&self) -> bool {
-        self.appearance.show != PartSet::ALL && self.fits_figure() && figure::has_stops(self)
+        self.layout() == Layout::Figure && figure::has_stops(self)
     }
 
     fn is_editing(&self) -> bool {
@@ -131,18 +167,16 @@ impl Page<'_> {
     pub(crate) fn view(&self, notes: Html) -> Html {
         let show = self.appearance.show;
         let is_full_page = self.appearance.is_full_page;
-        let is_figure = self.fits_figure();
+        let layout = self.layout();
         // The key forces a new body when the parts or the layout change: Yew 0.23 panics if some children are added and
         // others removed at once.
-        let key = format!("{}{is_figure}", article::shown_parts(self).0);
+        let key = format!("{}{layout:?}", article::shown_parts(self).0);
         let role = if is_full_page { "main" } else { "group" };
         let label = controls::title().text(self.ui.locale);
-        let body = if show == PartSet::ALL {
-            self.whole_layout()
-        } else if is_figure {
-            figure::view(self)
-        } else {
-            article::view(self)
+        let body = match layout {
+            Layout::Whole => self.whole_layout(),
+            Layout::Figure => figure::view(self),
+            Layout::Article => article::view(self),
         };
         html! {
             <>
@@ -336,8 +370,9 @@ impl Page<'_> {
 
     /// Whether the row below the picture has room for the choice of picture. Otherwise the tabs have it.
     fn has_wide_stage(&self) -> bool {
-        let Appearance { show, frame, .. } = self.appearance;
-        show == PartSet::ALL && frame.has_editor_column && !self.is_editing()
+        /// The row's width with two leaders, when it has the most buttons.
+        const WIDTH_MIN_PX: f64 = 505.0;
+        self.layout() == Layout::Whole && self.appearance.has_actions() && self.appearance.stage_width >= WIDTH_MIN_PX
     }
 
     fn picture_switch_below_picture(&self) -> Option<Part> {

@@ -106,6 +106,7 @@ pub(super) fn logs(page: &Page) -> Part {
         at_end: page.panels.log_scroll.is_at_end(),
         has_buttons: page.appearance.show != PartSet::ALL || page.tab() != Tab::Start,
         crashes_servers: page.is_lone_table() && !page.appearance.is_readonly && page.scene.trace.is_none(),
+        is_narrow: is_table_narrow(page),
         is_terms_only: page.scene.cluster.shows_only_terms,
         ui: page.ui.clone(),
     };
@@ -127,6 +128,13 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
         || page.scene.cluster.shows_only_terms;
     let has_next_index = layers.has(Layer::Progress) && !page.appearance.omissions.hides_pointer(PointerKind::Next);
     has_next_index && (points_past_end || !is_tight)
+}
+
+/// Whether the table's headings and state machines give way to the entries: on a phone, and in a tab beside the ring.
+fn is_table_narrow(page: &Page) -> bool {
+    let frame = page.appearance.frame;
+    let has_two_columns = page.appearance.show == PartSet::ALL && frame.is_wide;
+    frame.is_phone || (has_two_columns && (page.tab() == Tab::Logs || !frame.fits_two_pictures()))
 }
 
 /// The log table's style: `Pointers`, unless a figure shows the table without the ring.

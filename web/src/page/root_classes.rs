@@ -1,31 +1,29 @@
 //! The CSS classes of the playground's root element.
 //!
 //! The style sheets cannot see the scene, so these classes tell them the layout, the current modes, which button to
-//! highlight and which marks to hide. The layout must be the one that [`Page::view`] renders.
+//! highlight and which marks to hide.
 
-use raft_playground::model::{Layer, PartSet};
+use raft_playground::model::Layer;
 use yew::prelude::*;
 
-use super::{Page, article, figure};
+use super::{Layout, Page, article, figure};
 use crate::guide::{first_steps, goals};
-use crate::page::state::Appearance;
 use crate::ui::Tab;
 
 impl Page<'_> {
     pub(crate) fn classes(&self) -> Classes {
-        let Appearance { show, frame, .. } = self.appearance;
-        let arrangement = if show == PartSet::ALL {
-            classes!(
+        let frame = self.appearance.frame;
+        let arrangement = match self.layout() {
+            Layout::Whole => classes!(
                 if frame.is_wide { "wide" } else { "tall" },
                 frame.is_low.then_some("low"),
+                frame.has_small_guide.then_some("small-guide"),
                 (frame.is_wide && !frame.has_logs).then_some("short"),
                 self.has_logs_below().then_some("logs-below"),
                 self.appearance.offers_pictures(self.scene).then_some("with-example"),
-            )
-        } else if self.fits_figure() {
-            figure::classes(self)
-        } else {
-            article::classes(article::shown_parts(self))
+            ),
+            Layout::Figure => figure::classes(self),
+            Layout::Article => article::classes(article::shown_parts(self)),
         };
         classes!(
             "playground",

@@ -49,6 +49,7 @@ pub(crate) struct Appearance {
     /// The ring's area, in pixels.
     pub(crate) ring_size: (f64, f64),
     pub(crate) sequence_size: (f64, f64),
+    pub(crate) stage_width: f64,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -76,6 +77,7 @@ impl Appearance {
             frame,
             ring_size: Still::SIZE,
             sequence_size: (Still::SIZE.0, 0.0),
+            stage_width: Still::SIZE.0,
         }
     }
 
@@ -138,10 +140,11 @@ impl Appearance {
         };
 
         self.show = wanted.show.unwrap_or(PartSet::ARTICLE);
-        let picture = self.chosen_picture.unwrap_or_else(|| scripted_picture(scene));
+        let scripted_picture = self.scripted_picture(scene);
+        let picture = self.chosen_picture.unwrap_or(scripted_picture);
         self.replacement = (self.offers_pictures(scene) && picture != self.show.main_picture()).then_some(picture);
         // A script that was written for another picture may hide what moves in this one.
-        if self.chosen_picture.is_some() && picture != scripted_picture(scene) && self.requested.layers.is_none() {
+        if picture != scripted_picture && self.requested.layers.is_none() {
             wanted.layers = wanted.layers.map(Layers::with_motion);
         }
 
@@ -158,6 +161,18 @@ impl Appearance {
             .has_countdowns
             .map_or(layers, |is_on| layers.with_countdowns(is_on));
         before != *self
+    }
+
+    /// The picture that the script asks for: the current caption's, or else the header's.
+    fn scripted_picture(&self, scene: &Scene) -> PictureKind {
+        match scene.example.as_ref().and_then(OpenExample::look) {
+            Some(look) if look.picture != PictureKind::Sequence => look.picture,
+            // A phone shows one of the two. The script asks for the table because the ring is not enough.
+            _ if self.is_full_page && !self.frame.fits_two_pictures() && needs_ring_and_logs(scene) => {
+                PictureKind::Logs
+            }
+            _ => scene.presentation().show.unwrap_or(PartSet::RING).main_picture(),
+        }
     }
 
     /// The layers of the picture in which messages move, for the director.
@@ -184,6 +199,7 @@ impl Appearance {
         self.frame = frame::measure(root, scene, self.is_lecture);
         self.ring_size = frame::ring_size(root, self.is_lecture).unwrap_or(self.ring_size);
         self.sequence_size = frame::sequence_size(root).unwrap_or(self.sequence_size);
+        self.stage_width = frame::stage_width(root).unwrap_or(self.stage_width);
         before != *self
     }
 
@@ -218,17 +234,13 @@ impl Appearance {
         }
     }
 
-    /// Whether the whole page has the log table in the ring's place, or next to the ring because the example needs it.
+    /// Whether the whole page has the log table in the ring's place, or next to the ring because the example needs it
+    /// and it does not fit below the guide.
     pub(super) fn has_logs_on_stage(&self, scene: &Scene) -> bool {
-        let is_scripted = scene
-            .presentation()
-            .show
-            .is_some_and(|show| show.has(PartSet::RING) && show.has(PartSet::LOGS));
-        // On a phone, a reader who has left the example needs the table's room for the controls.
-        let has_room = self.frame.is_wide || scene.example.as_ref().is_some_and(OpenExample::is_followed);
         match self.replacement {
             Some(picture) => picture == PictureKind::Logs,
-            None => is_scripted && has_room && self.offers_pictures(scene),
+            None if !self.frame.fits_two_pictures() || self.frame.fits_logs => false,
+            None => needs_ring_and_logs(scene) && self.offers_pictures(scene),
         }
     }
 
@@ -261,10 +273,8 @@ impl Appearance {
     }
 }
 
-/// The picture that the script asks for: the current caption's, or else the header's.
-fn scripted_picture(scene: &Scene) -> PictureKind {
-    match scene.example.as_ref().and_then(OpenExample::look) {
-        Some(look) if look.picture != PictureKind::Sequence => look.picture,
-        _ => scene.presentation().show.unwrap_or(PartSet::RING).main_picture(),
-    }
+/// Whether the script asks for both the ring and the log table.
+pub(super) fn needs_ring_and_logs(scene: &Scene) -> bool {
+    let show = scene.presentation().show;
+    show.is_some_and(|show| show.has(PartSet::RING) && show.has(PartSet::LOGS))
 }

@@ -16,6 +16,8 @@ const AUDIENCE_HEIGHT: f64 = 440.0;
 const WIDE_WIDTH: f64 = 600.0;
 const PHONE_WIDE_WIDTH: f64 = 560.0;
 const PHONE_HEIGHT: f64 = 400.0;
+/// The style sheets call anything narrower a phone.
+const TABLET_WIDTH: f64 = 520.0;
 const WIDTH_FOR_EDITOR: f64 = 1_200.0;
 
 /// Full-size lanes need at least `LOW_HEIGHT`, and more if there are many servers.
@@ -27,6 +29,8 @@ const HEIGHT_PER_LANE: f64 = 36.0;
 pub struct Frame {
     /// Whether the guide is beside the ring rather than below it.
     pub is_wide: bool,
+    /// Whether this is an upright phone.
+    pub is_phone: bool,
     /// Whether the logs fit below the guide's tabs.
     pub has_logs: bool,
     /// Whether they at least fit below the first steps, an example and the list of events, so that they need no tab of
@@ -34,6 +38,8 @@ pub struct Frame {
     pub fits_logs: bool,
     /// Whether the area is so short that the lanes must be compact.
     pub is_low: bool,
+    /// Whether the guide has little height: it is below the ring, or the area is short.
+    pub has_small_guide: bool,
     /// Whether the editor fits beside the ring and the guide. Otherwise, it goes in a tab.
     pub has_editor_column: bool,
 }
@@ -52,10 +58,12 @@ impl Frame {
         let rows = LOG_ROW * servers as f64;
         Frame {
             is_wide,
+            is_phone: width < TABLET_WIDTH,
             has_logs: is_wide && height >= HEIGHT_WITH_ANY_TAB + rows,
             fits_logs: is_wide && height >= HEIGHT_WITH_SHORT_TAB + rows,
             // In a shorter area, full-size lanes would squeeze the ring until its labels were too small.
             is_low: height < f64::max(LOW_HEIGHT, HEIGHT_WITHOUT_LANES + HEIGHT_PER_LANE * servers as f64),
+            has_small_guide: !is_wide || height < LOW_HEIGHT,
             has_editor_column: is_wide && width >= WIDTH_FOR_EDITOR,
         }
     }
@@ -71,6 +79,12 @@ impl Frame {
             has_editor_column: false,
             ..frame
         }
+    }
+
+    /// Whether the ring and the log table can share the stage. On a phone they cannot, whichever way it is held.
+    pub fn fits_two_pictures(self) -> bool {
+        let is_flat = self.is_wide && self.has_small_guide;
+        !self.is_phone && !is_flat
     }
 
     /// Whether there is room only for the main tabs.

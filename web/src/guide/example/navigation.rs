@@ -32,30 +32,50 @@ pub(super) fn view(props: &Props) -> Html {
         };
     }
 
-    let has_next_stop = reached < stops;
-    // Even in a lesson, an example that breaks a rule first leads to its variant with the rule on.
-    let continues_lesson = props.lesson_has_next && open.example.with_rule.is_none();
     html! {
         <div class="ways">
             if stops > 1 {
                 { back_button(open, ui) }
             }
-            if has_next_stop {
-                { next_stop_button(props) }
-            } else if continues_lesson {
-                { button(Some("primary"), &lesson::next_moment(), LessonIntent::Forward, ui) }
-            } else {
-                { for suggestion_buttons(props) }
-            }
+            { forward_buttons(props) }
             { replay_button(open, ui) }
-            if let Some(example) = without_rule(props) {
-                { button(None, &words::same_without_rule(), open_example(example), ui) }
-            }
+            { without_rule_button(props) }
             // The counter is hidden at the end to make room for the next example's name.
-            if has_next_stop {
+            if reached < stops {
                 <span>{ words::step_of(open.shown_number() as u64, open.stop_count() as u64).text(ui.locale) }</span>
             }
         </div>
+    }
+}
+
+/// The same buttons for the row below a figure, which has its own replay button.
+pub(crate) fn back_and_next(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    html! {
+        <>
+            if open.stop_count() > 1 {
+                { back_button(open, ui) }
+            }
+            if open.reached == open.stop_count() {
+                { without_rule_button(props) }
+            }
+            { forward_buttons(props) }
+        </>
+    }
+}
+
+fn forward_buttons(props: &Props) -> Html {
+    let Props { open, ui, .. } = props;
+    // Even in a lesson, an example that breaks a rule first leads to its variant with the rule on.
+    let continues_lesson = props.lesson_has_next && open.example.with_rule.is_none();
+    html! {
+        if open.reached < open.example.stops.len() {
+            { next_stop_button(props) }
+        } else if continues_lesson {
+            { button(Some("primary"), &lesson::next_moment(), LessonIntent::Forward, ui) }
+        } else {
+            { for suggestion_buttons(props) }
+        }
     }
 }
 
@@ -113,8 +133,13 @@ fn suggested_next(props: &Props) -> Vec<(Text, Rc<Example>)> {
     Vec::from_iter(next.map(|next| (words::next_example(&next.title), next)))
 }
 
-/// The variant of this example with its rule switched off.
-fn without_rule(props: &Props) -> Option<Rc<Example>> {
-    let example = &props.open.example;
-    props.library.as_ref()?.without_rule(example)
+/// Opens the variant of this example with its rule switched off.
+fn without_rule_button(props: &Props) -> Option<Html> {
+    let variant = props.library.as_ref()?.without_rule(&props.open.example)?;
+    Some(button(
+        None,
+        &words::same_without_rule(),
+        open_example(variant),
+        &props.ui,
+    ))
 }

@@ -5,7 +5,7 @@
 use raft_playground::lesson::{HandIn, LessonProgress};
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::exercise::Hint;
-use raft_playground::model::practice::{Attempt, Practice};
+use raft_playground::model::practice::Attempt;
 use raft_playground::model::{PartSet, Role, Scene, ServerView};
 use raft_playground::view::narration;
 
@@ -49,11 +49,12 @@ pub(crate) fn example_or_puzzle(page: &Page) -> Option<Part> {
     let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
     Some(match practice.attempt {
         Some(attempt) => puzzle(page, open, attempt, practice.goals),
-        None => example(page, open, practice),
+        None => Part::new(example::view, example_props(page, open)),
     })
 }
 
-fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
+pub(crate) fn example_props(page: &Page, open: OpenExample) -> example::Props {
+    let practice = page.scene.practice.as_deref().cloned().unwrap_or_default();
     let subtitle = if open.has_left {
         Some(Line {
             text: narration(page.scene, page.appearance.layers).main.text(page.ui.locale),
@@ -62,7 +63,7 @@ fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
     } else {
         super::subtitle(page)
     };
-    let props = example::Props {
+    example::Props {
         subtitle,
         news: if open.hint == Some(Hint::Watch) {
             Line::of(page.scene, page.ui.locale)
@@ -78,8 +79,7 @@ fn example(page: &Page, open: OpenExample, practice: Practice) -> Part {
         can_edit: page.appearance.can_edit(),
         is_in_article: page.appearance.show != PartSet::ALL,
         ui: page.ui.clone(),
-    };
-    Part::new(example::view, props)
+    }
 }
 
 fn puzzle(page: &Page, open: OpenExample, attempt: Attempt, percents: Vec<u8>) -> Part {
