@@ -198,6 +198,18 @@ pub struct Outline {
     pub narration: Vec<Narration>,
     /// The simulation steps that a `when` has waited for, which the author must consider important.
     pub awaited_steps: Vec<u64>,
+    /// What the last `when` before the caption has waited for.
+    pub awaited: Awaited,
+}
+
+/// In one simulation step, a message arrives, the receiver changes, and it sends messages of its own. A condition is
+/// about one of the three.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Awaited {
+    Arrival,
+    #[default]
+    Change,
+    Sending,
 }
 
 /// An author's line about the steps after `from_step`, up to and including `step`. All of them are at the time `us`.

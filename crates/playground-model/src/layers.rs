@@ -8,6 +8,8 @@ use enumflags2::{BitFlags, bitflags, make_bitflags};
 use playground_text::{Text, problems};
 use serde::{Deserialize, Serialize};
 
+use crate::sequence_options::PictureKind;
+
 use super::{Actor, EntryState, Membership, Role, ServerView};
 
 #[bitflags]
@@ -189,6 +191,19 @@ impl Layers {
             });
         }
         Ok(set.map_or(self, Layers))
+    }
+
+    /// Whether a picture looks different with these layers than with the default ones.
+    pub fn differ_from_default_in(self, picture: PictureKind) -> bool {
+        let used = match picture {
+            PictureKind::Ring => !make_bitflags!(Layer::{Progress | Fields | Waits | States | Disks}),
+            PictureKind::Logs => make_bitflags!(Layer::{
+                Values | Leader | Roles | Terms | Links | Commits | Progress | Details | Key
+                    | Actions | Timeline | FigureTimeline
+            }),
+            PictureKind::Sequence => !make_bitflags!(Layer::{Quorum}),
+        };
+        (self.0 ^ Layers::DEFAULT.0).intersects(used)
     }
 
     fn by_name(name: &str) -> Option<Layers> {

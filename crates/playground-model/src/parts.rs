@@ -53,6 +53,15 @@ impl PartSet {
         }
     }
 
+    /// The names of the parts that an example has only if its `show:` line asks for them, other than its pictures.
+    pub fn names_besides_pictures(self) -> String {
+        let optional = [PartSet::GUIDE, PartSet::RULES, PartSet::GUARANTEES, PartSet::TIME];
+        let names = PartSet::NAMES
+            .into_iter()
+            .filter(|(_, part)| optional.contains(part) && self.has(*part));
+        names.map(|(name, _)| name).collect::<Vec<_>>().join(" ")
+    }
+
     /// Whether there is a place for an example's captions.
     pub fn has_captions(self) -> bool {
         self.has(PartSet::HEADLINE) || self.has(PartSet::GUIDE)

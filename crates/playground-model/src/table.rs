@@ -7,7 +7,7 @@ use std::rc::Rc;
 use playground_text::{Text, logs as words, sequence, trace};
 use serde::{Deserialize, Serialize};
 
-use super::{Layer, Layers, LogRow, NO_OP_LABEL};
+use super::{Layer, Layers, LinkView, LogRow, Membership, NO_OP_LABEL, Scene};
 
 pub use omissions::Omissions;
 
@@ -32,6 +32,27 @@ impl TableStyle {
         } else {
             TableStyle::Pointers
         }
+    }
+}
+
+impl Scene {
+    /// The running servers that cut links separate from a majority of the voters. Without a ring, the table says so.
+    pub fn cut_off_servers(&self, layers: Layers) -> Vec<u64> {
+        let voters = || {
+            self.servers
+                .iter()
+                .filter(|server| server.membership == Membership::Voter)
+        };
+        let is_cut_off = |&server: &u64| {
+            let is_cut_from = |other: u64| {
+                let joins = |link: &LinkView| [link.a, link.b] == [server.min(other), server.max(other)];
+                self.links.iter().any(|link| joins(link) && link.is_cut())
+            };
+            let unreachable = voters().filter(|voter| is_cut_from(voter.id)).count();
+            unreachable > 0 && 2 * unreachable >= voters().count()
+        };
+        let running = self.logs.iter().filter(|row| !row.crashed && layers.has(Layer::Links));
+        running.map(|row| row.server).filter(is_cut_off).collect()
     }
 }
 
@@ -142,6 +163,11 @@ impl LogRow {
         pointers.retain(|pointer| pointer.index > 0 && layers.has(Layer::Progress));
         pointers.retain(|pointer| !omissions.hides_pointer(pointer.kind));
         pointers
+    }
+
+    /// Whether any entry is shown as not on disk yet.
+    pub fn has_unsaved(&self) -> bool {
+        !self.crashed && self.durable_index.max(self.first_index - 1) < self.last_index()
     }
 
     fn is_no_op(&self, index: u64) -> bool {

@@ -8,7 +8,11 @@ use std::rc::Rc;
 use playground_text::trace;
 
 use crate::example::OpenExample;
-use crate::{DiskState, EffectKind, Layer, Layers, MessageView, Role, Scene, ServerView};
+use crate::sequence_options::PictureKind;
+use crate::{
+    Cargo, Copies, DiskState, EffectKind, EntryView, Layer, Layers, MessageView, NO_OP_LABEL, Outlook, Role, Scene,
+    ServerView,
+};
 
 impl Layers {
     /// The layers that apply to a scene: these layers, adjusted if the scene is part of the guided tour.
@@ -28,13 +32,14 @@ impl Layers {
         let is_unchanged = layers.has(Layers::DEFAULT)
             && !layers.has(Layer::Values)
             && scene.notes().is_empty()
+            && !scene.hides_no_ops()
             && !scene.withholds_verdicts();
         if is_unchanged {
             return Rc::clone(scene);
         }
         let shown = |messages: &[MessageView]| {
             let messages = messages.iter().filter(|message| layers.has(message.kind.layer()));
-            messages.cloned().collect()
+            messages.map(|message| visible_message(message, scene)).collect()
         };
         Rc::new(Scene {
             servers: scene
@@ -88,7 +93,7 @@ impl Layers {
     /// Whether a leader shows a tally: a count of votes, or of an entry's copies, toward a majority.
     fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
         if self.has(Layer::Copies) {
-            !gives_answer_away(leader, scene)
+            !gives_answer_away(leader, scene) && !counts_hidden_no_op(leader, scene)
         } else {
             self.keeps_vote_tally(leader, scene)
         }
@@ -108,11 +113,58 @@ impl Layers {
     }
 }
 
+impl Scene {
+    /// Whether the author leaves the no-ops out of the ring, at this caption or else in the whole example.
+    pub fn hides_no_ops(&self) -> bool {
+        let look = self.example.as_ref().and_then(OpenExample::look);
+        let own = look
+            .filter(|look| look.picture == PictureKind::Ring)
+            .and_then(|look| look.omissions);
+        own.unwrap_or(self.presentation().omissions).no_ops
+    }
+}
+
+impl EntryView {
+    pub fn is_no_op(&self) -> bool {
+        &*self.label == NO_OP_LABEL
+    }
+
+    /// A hidden no-op that cannot be left out shows only its term. Any other entry is unchanged.
+    #[must_use]
+    pub fn without_no_op_label(&self) -> EntryView {
+        let mut entry = self.clone();
+        if entry.is_no_op() {
+            entry.label = "".into();
+        }
+        entry
+    }
+}
+
+fn visible_message(message: &MessageView, scene: &Scene) -> MessageView {
+    let mut message = message.clone();
+    if let Cargo::Entry(_, entry) | Cargo::Confirms(_, entry) = &mut message.cargo
+        && scene.hides_no_ops()
+    {
+        *entry = entry.without_no_op_label();
+    }
+    message
+}
+
 /// The tally of an entry that cannot reach a majority would give away the answer to an open question.
 fn gives_answer_away(leader: &ServerView, scene: &Scene) -> bool {
     let mut copies = scene.activity.copies.iter();
     let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
     is_stranded && scene.withholds_verdicts()
+}
+
+/// Whether a leader's tally is about a no-op that the ring leaves out. Until that is committed, it shows the votes.
+fn counts_hidden_no_op(leader: &ServerView, scene: &Scene) -> bool {
+    let is_about_no_op = |copies: &Copies| {
+        copies.leader == leader.id
+            && copies.outlook == Outlook::Committed
+            && copies.entry.as_ref().is_some_and(EntryView::is_no_op)
+    };
+    scene.hides_no_ops() && scene.activity.copies.iter().any(is_about_no_op)
 }
 
 fn hide_details(server: &mut ServerView) {

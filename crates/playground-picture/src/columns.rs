@@ -4,7 +4,7 @@
 //! longest log backward, until a tray is full. A *slot* is one column of one tray, and a [`Chip`] is the box in which
 //! an entry is drawn.
 
-use playground_model::{EntryView, LogTail, Scene, TAIL_ENTRIES};
+use playground_model::{EntryView, LogTail, Scene, TAIL_ENTRIES, Target};
 use playground_text::logs;
 
 use super::entry::Chip;
@@ -18,7 +18,7 @@ pub(super) const GAP: f64 = 2.0;
 const BORDER: f64 = 1.0;
 /// The total padding to the left and right of a snapshot's label.
 const SNAPSHOT_PADDING: f64 = 6.0;
-/// The room for the dots that stand for earlier entries.
+/// The room for the dots that stand for earlier or later entries.
 pub(super) const DOTS_WIDTH: f64 = 7.0;
 /// The width and height of an entry without words.
 const BLOCK_SIZE: [f64; 2] = [10.0, 21.0];
@@ -32,7 +32,9 @@ const RECENT_INDEXES: usize = 5;
 pub(super) struct Columns {
     /// The index in the first column.
     pub(super) first: u64,
-    spans: Vec<ColumnSpan>,
+    /// `None` for an index that has only hidden no-ops.
+    spans: Vec<Option<ColumnSpan>>,
+    hides_no_ops: bool,
     /// Whether entries are labeled with their terms. While all entries are from the newest term, the color is enough.
     names_terms: bool,
     newest_term: Option<u64>,
@@ -65,7 +67,7 @@ impl Columns {
     /// The place of an index in a tray, if it is shown.
     pub(super) fn slot(&self, tray: Rect, index: u64) -> Option<Rect> {
         let column = usize::try_from(index.checked_sub(self.first)?).ok()?;
-        let &ColumnSpan { left, width } = self.spans.get(column)?;
+        let ColumnSpan { left, width } = (*self.spans.get(column)?)?;
         Some(Rect::new(
             tray.left + left,
             tray.top + GAP,
@@ -74,7 +76,12 @@ impl Columns {
         ))
     }
 
-    /// The place of a run of indexes in a tray, if all of them are shown.
+    /// Whether an entry is left out although its column is shown. As in the table, only no-ops at a log's end are.
+    pub(super) fn hides_entry(&self, tail: &LogTail, index: u64) -> bool {
+        self.hides_no_ops && (index..=tail.last_index).all(|index| tail.get(index).is_some_and(EntryView::is_no_op))
+    }
+
+    /// The place of a run of indexes in a tray, if both of its ends are shown.
     pub(super) fn block(&self, tray: Rect, first: u64, last: u64) -> Option<Rect> {
         let (first, last) = (self.slot(tray, first)?, self.slot(tray, last)?);
         Some(Rect {
@@ -87,17 +94,25 @@ impl Columns {
 impl Picture {
     /// Chooses as many of the last indexes as fit. Each column is as wide as its widest entry on any server.
     pub(super) fn choose_columns(&self, scene: &Scene) -> Columns {
-        let last = scene.activity.last_index();
+        let mut last = scene.activity.last_index();
         let style = self.column_style(scene, last);
-        let widths = self.fitting_column_widths(scene, last, &style);
+        let mut widths = self.fitting_column_widths(scene, last, &style);
+        // If the entries that a caption points at are all out of sight, the trays end with them instead.
+        let pointed = scene.current_stop().and_then(|stop| stop.entries.iter().copied().max());
+        if let Some(pointed) = pointed
+            && self.pointed_at(scene).has(Target::Index(pointed))
+            && indexes_back_from(last).skip(widths.len()).any(|index| index == pointed)
+        {
+            last = pointed;
+            widths = self.fitting_column_widths(scene, last, &style);
+        }
         let first = last + 1 - widths.len() as u64;
 
         let mut next_left = GAP + BORDER + dots_width_before(first);
         let mut spans = Vec::with_capacity(widths.len());
         for width in widths.into_iter().rev() {
-            next_left += width + GAP;
-            let left = next_left - width - GAP;
-            spans.push(ColumnSpan { left, width });
+            spans.push(width.map(|width| ColumnSpan { left: next_left, width }));
+            next_left += width.map_or(0.0, |width| width + GAP);
         }
         Columns { first, spans, ..style }
     }
@@ -112,20 +127,26 @@ impl Picture {
         Columns {
             names_terms,
             newest_term,
+            hides_no_ops: scene.hides_no_ops(),
             are_blocks: self.ring.detail < Detail::Full && has_heavy_workload(scene),
             ..Columns::default()
         }
     }
 
-    /// The widths of the columns that fit into a tray, from index `last` backward.
-    fn fitting_column_widths(&self, scene: &Scene, last: u64, style: &Columns) -> Vec<f64> {
-        let room = self.tray_room();
+    /// The widths of the columns that fit into a tray, from index `last` backward. A hidden column has none.
+    fn fitting_column_widths(&self, scene: &Scene, last: u64, style: &Columns) -> Vec<Option<f64>> {
+        let has_later = last < scene.activity.last_index();
+        let room = self.tray_room() - if has_later { DOTS_WIDTH } else { 0.0 };
         let has_labels = self.ring.detail > Detail::Mini && !style.are_blocks;
         let label_width = self.ring.metrics().note.width(&self.localize(&logs::snapshot())) + SNAPSHOT_PADDING;
         let mut widths = Vec::new();
         // There is one gap fewer than there are columns.
         let mut used = -GAP;
-        for index in indexes_back_from(last) {
+        for index in indexes_back_from(scene.activity.last_index()).filter(|&index| index <= last) {
+            if style.hides_no_ops && has_only_no_ops(scene, index) {
+                widths.push(None);
+                continue;
+            }
             let fits = |width: f64| used + width + GAP + dots_width_before(index) <= room;
             let mut width = self.width_at_index(scene, index, style);
             // A snapshot's last column makes room for its label, unless the label can span the column before it too.
@@ -141,7 +162,7 @@ impl Picture {
                 break;
             }
             used += width + GAP;
-            widths.push(width);
+            widths.push(Some(width));
         }
         widths
     }
@@ -171,7 +192,11 @@ impl Picture {
     /// An entry in the style of the columns.
     fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
         let names_term = columns.names_terms || Some(entry.term) != columns.newest_term;
-        let chip = self.chip(entry, detail, names_term, width_max);
+        let chip = if columns.hides_no_ops {
+            self.chip(&entry.without_no_op_label(), detail, names_term, width_max)
+        } else {
+            self.chip(entry, detail, names_term, width_max)
+        };
         if columns.are_blocks && detail > Detail::Mini {
             Chip {
                 lines: Vec::new(),
@@ -199,6 +224,12 @@ fn indexes_back_from(last: u64) -> impl Iterator<Item = u64> {
 /// The entry at an index on each server that has one.
 fn entries_at(scene: &Scene, index: u64) -> impl Iterator<Item = &EntryView> {
     scene.activity.tails.iter().filter_map(move |tail| tail.get(index))
+}
+
+/// Whether every log either has a no-op at this index, or ends before it.
+fn has_only_no_ops(scene: &Scene, index: u64) -> bool {
+    let mut reaching = scene.activity.tails.iter().filter(|tail| tail.last_index >= index);
+    reaching.all(|tail| tail.get(index).is_some_and(EntryView::is_no_op))
 }
 
 /// The room for the dots in a tray whose columns begin at index `first`.

@@ -257,7 +257,7 @@ fn can_appear(symbol: Symbol, scene: &Scene, layers: Layers) -> bool {
     let has_logs = layers.has(Layer::Logs) && scene.servers.len() <= SERVERS_MAX;
     match symbol {
         Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layer::Commits),
-        Symbol::NoOp => has_logs && !is_trace && !scene.cluster.shows_only_terms,
+        Symbol::NoOp => has_logs && !is_trace && !scene.cluster.shows_only_terms && !scene.hides_no_ops(),
         Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layer::Details),
         Symbol::Lost => layers.shows_losses(),
         Symbol::SlowLink | Symbol::AlteredLink => layers.has(Layer::Links),
@@ -277,6 +277,7 @@ impl Picture {
         let symbols = [
             (has_commits && logs().any(LogRow::has_committed)).then_some(Symbol::Committed),
             (has_commits && logs().any(LogRow::has_uncommitted)).then_some(Symbol::Uncommitted),
+            (self.layers.has(Layer::Details) && logs().any(LogRow::has_unsaved)).then_some(Symbol::NotDurable),
             (has_conflict && self.layers.has(Layer::Details)).then_some(Symbol::Differs),
             logs().any(|log| log.crashed).then_some(Symbol::Kept),
         ];

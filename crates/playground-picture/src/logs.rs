@@ -41,6 +41,7 @@ impl Picture {
             let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
             let indexes: Vec<u64> = indexes
                 .filter(|&index| columns.shows(tail) && pointed.covers(server, index))
+                .filter(|&index| columns.slot(tray, index).is_some())
                 .collect();
             for run in indexes.chunk_by(|one, next| one + 1 == *next) {
                 let block = columns.block(tray, run[0], run[run.len() - 1]);
@@ -99,6 +100,10 @@ impl Picture {
                     Point::new(tray.left + GAP + DOTS_WIDTH / 2.0, tray.center().y),
                 ));
             }
+            if tail.last_index > columns.last() {
+                let center = Point::new(tray.right() - GAP - DOTS_WIDTH / 2.0, tray.center().y);
+                marks.push(Mark::stamp(Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED), center));
+            }
             marks.extend(self.tray_snapshot(scene, server, tray, tail, columns));
             self.draw_tray_entries(scene, server, tray, columns, clock, marks);
         }
@@ -120,7 +125,7 @@ impl Picture {
             let Some(slot) = columns.slot(tray, index) else {
                 continue;
             };
-            let Some(entry) = tail.get(index) else {
+            let Some(entry) = tail.get(index).filter(|_| !columns.hides_entry(tail, index)) else {
                 marks.push(placeholder(slot));
                 continue;
             };

@@ -157,7 +157,7 @@ impl Poster {
 
     /// The alternative text.
     pub fn description(&self) -> String {
-        let caption = self.captions.get(self.stop);
+        let caption = self.captions.get(self.stop).filter(|spans| !spans.is_empty());
         caption.map_or_else(
             || self.title.clone(),
             |spans| spans.iter().map(|span| &*span.text).collect(),
@@ -279,7 +279,7 @@ impl Poster {
 }
 
 /// A rounded panel whose border lies just inside `bounds`.
-fn background(bounds: Rect) -> Shape {
+pub(super) fn background(bounds: Rect) -> Shape {
     let outline = shape::rounded(bounds.grown(-BORDER_WIDTH / 2.0), CORNER_RADIUS);
     Shape::path(outline, Some(PANEL), Some(Pen::new(EDGE, BORDER_WIDTH)))
 }

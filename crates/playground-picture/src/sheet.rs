@@ -169,6 +169,6 @@ pub(super) fn place_still(
     (group, bounds.height * scale)
 }
 
-pub(super) fn outline(area: Rect) -> Shape {
+fn outline(area: Rect) -> Shape {
     Shape::stroked(shape::rounded(area, 0.0), Pen::new(EDGE, 1.0))
 }

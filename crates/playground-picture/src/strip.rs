@@ -3,9 +3,7 @@
 //!
 //! ```text
 //! heading
-//! +-----------+  +-----------+
-//! |   still   |  |   still   |
-//! +-----------+  +-----------+
+//! still          still
 //! (1) caption    (2) caption
 //! key, if the stills are log tables
 //! ```
@@ -18,14 +16,14 @@ use playground_model::prose::Span;
 use playground_model::{Layers, Scene};
 
 use super::paragraph::Paragraph;
-use super::poster::RingHeights;
-use super::shape::{self, Shape};
-use super::sheet::{key_height, outline, place_still, table_key_elements};
-use super::still::{background, svg_root};
+use super::poster::{RingHeights, background};
+use super::shape::{self, Pen, Shape};
+use super::sheet::{key_height, place_still, table_key_elements};
+use super::still::svg_root;
 use super::svg::Element;
 use super::{Arrangement, Picture, Still};
 use crate::layout::{Font, Point, Rect};
-use crate::palette::{INK, MUTED, PANEL};
+use crate::palette::{EDGE, INK, MUTED, PANEL};
 
 const FONT: Font = Font::regular(15.0);
 /// The space around the strip, and between its stills.
@@ -34,6 +32,8 @@ const GAP: f64 = 18.0;
 const HEADING_CORNER: Point = Point::new(MARGIN + 4.0, 13.5);
 /// Beside the heading, a page adds a button when it makes the image interactive.
 const BUTTON_ROOM: f64 = 125.0;
+/// The space above and beside a caption.
+const CAPTION_INSET: f64 = 6.0;
 /// The disk behind a step's number.
 const NUMBER_RADIUS: f64 = 11.0;
 /// How far a caption is indented to make room for the disk.
@@ -72,8 +72,14 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
         content.texts = heading.elements(HEADING_CORNER, MUTED, still.colors);
         bottom = heading.height() + 2.0 * HEADING_CORNER.y;
     }
-    for row in panels.chunks(columns) {
+    for (nth, row) in panels.chunks(columns).enumerate() {
         let top = bottom;
+        if nth > 0 {
+            let ends = [MARGIN, width - MARGIN].map(|x| Point::new(x, top - GAP / 2.0));
+            content
+                .shapes
+                .push(Shape::stroked(shape::polyline(ends), Pen::new(EDGE, 1.0)));
+        }
         for ((column, panel), label) in row.iter().enumerate().zip(&mut labels) {
             let left = MARGIN + column as f64 * column_stride;
             let panel_bottom = content.add_panel(&still, panel, &peers, label, Point::new(left, top));
@@ -92,7 +98,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
     svg_root(whole, 1.0, still.colors, still.locale)
         .containing([
             Element::new("title").with_text(description.to_owned()),
-            background(whole, PANEL, still.colors),
+            Element::of(&background(whole), still.colors),
         ])
         .containing(content.stills)
         .containing(table_key_elements(&still, &scenes, key_row))
@@ -104,7 +110,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
 #[derive(Default)]
 struct Content {
     stills: Vec<Element>,
-    /// The stills' outlines and numbers.
+    /// The lines between the rows, and the numbers.
     shapes: Vec<Shape>,
     /// The heading and the captions.
     texts: Vec<Element>,
@@ -120,17 +126,15 @@ impl Content {
         let (width, _) = still.size;
         let (picture, height) = place_still(still, &panel.scene, peers, panel.now_us, top_left, f64::MAX);
         self.stills.push(picture);
-        self.shapes
-            .push(outline(Rect::new(top_left.x, top_left.y, width, height)));
 
-        let below_still = Point::new(top_left.x, top_left.y + height + GAP / 2.0);
+        let below_still = Point::new(top_left.x + CAPTION_INSET, top_left.y + height + CAPTION_INSET);
         let disk_center = below_still + Point::new(NUMBER_RADIUS, NUMBER_RADIUS);
         self.shapes
             .push(Shape::filled(shape::circle(disk_center, NUMBER_RADIUS), INK));
         self.shapes
             .push(Shape::text(label, disk_center, Font::bold(13.0), PANEL));
 
-        let caption = Paragraph::new(&panel.caption, FONT, width - NUMBER_WIDTH);
+        let caption = Paragraph::new(&panel.caption, FONT, width - NUMBER_WIDTH - 2.0 * CAPTION_INSET);
         let caption_corner = below_still + Point::new(NUMBER_WIDTH, 0.0);
         self.texts.extend(caption.elements(caption_corner, INK, still.colors));
         below_still.y + caption.height().max(2.0 * NUMBER_RADIUS)

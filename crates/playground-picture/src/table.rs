@@ -106,7 +106,7 @@ impl Picture {
             TableStyle::Pointers
         };
         let rows = self.table_rows(scene, style);
-        let headings = self.lay_out_headings(scene, peers, width);
+        let headings = self.lay_out_headings(scene, peers, width, is_alone);
         let states_width = self.states_width(scene, width);
         let grid_width = width - headings.right - MARGIN - states_width;
         let grid = self.lay_out_grid(scene, &rows, headings.right, grid_width);
@@ -157,7 +157,8 @@ impl Picture {
 
     /// The width that the table needs to show every entry, up to `width_max`.
     pub(super) fn table_width(&self, scene: &Scene, peers: &[Rc<Scene>], width_max: f64) -> f64 {
-        let left = self.lay_out_headings(scene, peers, width_max).right;
+        let is_alone = true;
+        let left = self.lay_out_headings(scene, peers, width_max, is_alone).right;
         let states_width = self.states_width(scene, width_max);
         let rows = self.table_rows(scene, TableStyle::Pointers);
         let grid = self.lay_out_grid(scene, &rows, left, width_max - left - MARGIN - states_width);

@@ -69,7 +69,7 @@ crate::texts! {
     key_and_value = "a key and a value, like \"x=1\"", "键和值（如“x=1”）";
 
     // Numbers.
-    step_or_strip = "\"step 2\" or \"strip\"", "“step 2”或“strip”";
+    kind_of_image = "\"step 2\", \"strip\" or \"clip\"", "“step 2”、“strip”或“clip”";
     number = "a number", "数字";
     positive_number = "a number above 0", "大于 0 的数";
     number_of_bytes = "a number of bytes", "字节数";

@@ -12,6 +12,7 @@ crate::texts! {
     has_entries(count) = "← has {count} {count|entry|entries}", "← 共 {count} 个条目";
     term(term) = "term {term}", "任期 {term}";
     state = "state machine", "状态机";
+    cut_off = "cut off", "已断开";
     state_in_short = "state", "状态机";
     state_empty = "empty", "空";
     /// Shown instead of a crashed server's values, which were only in memory.

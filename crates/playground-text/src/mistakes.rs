@@ -10,6 +10,7 @@ crate::texts! {
     with_hint(mistake: Text, hint: Text) = "{mistake}; {hint}", "{mistake}；{hint}";
 
     // Lines that play, but may not mean what their author thinks.
+    no_effect(heading: &str) = "“{heading}:” changes nothing in this picture; “show:” chooses another one", "“{heading}:”对这种图不起作用，可以用“show:”换一种图";
     warning(line, message: Text) = "Warning for line {line}: {message}.", "请留意第 {line} 行：{message}。";
     sentences(first: Text, second: Text) = "{first} {second}", "{first}{second}";
     action_as_text(action: &str) =

@@ -140,6 +140,7 @@ crate::texts! {
     old_voters = "old voters", "旧投票者";
     new_voters = "new voters", "新投票者";
     share_of(count, all, voters: Text, needed) = "{count} of {all} {voters}, {needed} needed", "{all} 个{voters}中有 {count} 个，需要 {needed} 个";
+    including(tally: Text, servers: Vec<Text>) = "{tally} (including {servers})", "{tally}（含 {servers}）";
     copies_known(leader, entry: Text, share: Text) = "Copies of {entry} that {leader:name} counts: {share}", "{leader:name} 统计的 {entry} 副本：{share}";
     votes_counted(candidate, share: Text) = "Votes that {candidate:name} counts: {share}", "{candidate:name} 统计的选票：{share}";
     counted = "counted", "已计入";

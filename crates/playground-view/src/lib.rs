@@ -21,6 +21,7 @@ mod effects;
 pub mod explain;
 pub mod failure_table;
 mod file;
+mod idle_lines;
 mod in_flight;
 pub mod lanes;
 mod library;
@@ -66,7 +67,7 @@ pub use in_flight::{confirms_nothing, in_flight, kind_of, latest_kinds};
 pub use library::library;
 pub use lights::lights;
 pub use looks::presentation;
-pub use raft_scenario::{ImageSetting, completions, parse_names, script_of, with_heading, without_solution};
+pub use raft_scenario::{ImageKind, ImageSetting, completions, parse_names, script_of, with_heading, without_solution};
 pub use script::{PlayedExample, ScenarioRun};
 pub use session_view::SessionView;
 #[cfg(not(target_family = "wasm"))]

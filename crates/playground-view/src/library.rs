@@ -4,16 +4,18 @@
 //! of each caption. An `Example` combines the two in one language, as plain data that the page can open without playing
 //! the script. A built-in example with a rule off, unless it is a puzzle, also carries a twin with all rules on.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 use std::rc::Rc;
 
-use playground_model::example::{Example, Narration, Stop};
+use playground_model::example::{Awaited, Example, Narration, Stop};
 use playground_model::exercise::{Exercise, Puzzle};
 use playground_model::sequence_options::{Note, SequenceOptions};
 use playground_model::{Actor, label};
 use playground_text::{Lang, examples as words};
 use raft_core::Payload;
-use raft_scenario::{Lifeline, LocalizedText, Play, Scenario, ScriptAction, When};
+use raft_scenario::{
+    Condition, EventFilter, Lifeline, LocalizedText, MessageFate, Play, Scenario, ScriptAction, ServerEvent, When,
+};
 use raft_sim::{Command, Instant, Moment, Timeline};
 
 use super::cast::cast;
@@ -45,6 +47,10 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     // A server with a name gets room in the ring, even if it never joins.
     cast.servers = cast.servers.max(scenario.presentation.names.given().len());
 
+    let presentation = presentation(scenario).expect("it was checked when the scenario was parsed");
+    // Without the no-ops, the reader cannot count the entries.
+    cast.names_indexes |= presentation.omissions.no_ops;
+
     Example {
         id: Rc::default(),
         title: localized(&scenario.title),
@@ -61,7 +67,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
         with_rule: None,
         outcomes: Vec::new(),
         cast,
-        presentation: presentation(scenario).expect("it was checked when the scenario was parsed"),
+        presentation,
         sequence,
         stops,
     }
@@ -98,16 +104,46 @@ fn add_outlines(scenario: &Scenario, play: &Play, stops: &mut [Stop], lang: Lang
         });
     }
 
-    let waiting = scenario
-        .script
-        .iter()
-        .filter(|block| matches!(block.when, When::Until(_)));
-    let mut unmatched_lines: HashSet<usize> = waiting.map(|block| block.line).collect();
-    // A line's first entry is the moment at which its block was triggered.
-    for (_, moment) in play.lines.iter().filter(|(line, _)| unmatched_lines.remove(line)) {
-        if let Some(stop) = stops.iter_mut().find(|stop| stop.step >= moment.step) {
-            stop.outline.awaited_steps.push(moment.step);
+    let mut unmatched_lines: HashMap<usize, &[Condition]> = HashMap::new();
+    for block in &scenario.script {
+        if let When::Until(conditions) = &block.when {
+            unmatched_lines.insert(block.line, conditions);
         }
+    }
+    // A line's first entry is the moment at which its block was triggered.
+    for (line, moment) in &play.lines {
+        let Some(conditions) = unmatched_lines.remove(line) else {
+            continue;
+        };
+        let Some(stop) = stops.iter_mut().find(|stop| stop.step >= moment.step) else {
+            continue;
+        };
+        stop.outline.awaited_steps.push(moment.step);
+        if stop.step == moment.step {
+            stop.outline.awaited = conditions.last().map(awaited_by).unwrap_or_default();
+        }
+    }
+}
+
+fn awaited_by(condition: &Condition) -> Awaited {
+    let event = match condition {
+        Condition::InFlight(_) => return Awaited::Sending,
+        Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _) | Condition::Ever(event) => event,
+        _ => return Awaited::Change,
+    };
+    match event {
+        EventFilter::Message(MessageFate::Received | MessageFate::Missed, _) => Awaited::Arrival,
+        // A server's verdict on a request shows in its reply.
+        EventFilter::Message(MessageFate::Sent, _)
+        | EventFilter::Event(
+            ServerEvent::Granted
+            | ServerEvent::GrantedPreVote
+            | ServerEvent::Denied(_)
+            | ServerEvent::RejectedTerm
+            | ServerEvent::RejectedEntries,
+            _,
+        ) => Awaited::Sending,
+        EventFilter::Event(..) => Awaited::Change,
     }
 }
 

@@ -11,11 +11,12 @@
 //! Call `advance` until it returns false, and then `finish`, which does any remaining work without a pause.
 
 use playground_model::example::Example;
-use playground_text::{Lang, Locale, ServerNames, Text, examples as words, problems};
+use playground_text::{Lang, Locale, ServerNames, Text, examples as words, mistakes, problems};
 use raft_scenario::{Attempts, Failure, FailureKind, ImageSetting, Judged, ParseError, Play, Playing, Scenario};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines, with_situation};
+use super::idle_lines;
 use super::library::to_example;
 use super::looks::{presentation, sequence_options};
 use crate::explain::link::why_undecodable;
@@ -180,10 +181,14 @@ impl ScenarioRun {
             lang,
             names: example.presentation.names,
         };
+        let notes = [
+            idle_lines::warnings(self.attempts.scenario(), &example),
+            self.attempts.note(),
+        ];
         Ok(PlayedExample {
             example,
             failure: failure.map(describe),
-            note: self.attempts.note(),
+            note: notes.into_iter().flatten().reduce(mistakes::sentences),
             timeline: is_long(last).then(|| Box::new(timeline)),
             remarks: play
                 .failures

@@ -158,7 +158,7 @@ pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFate, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
 pub use play::{Play, PlayProgress, Playing};
-pub use presentation::{ImageSetting, PageSetting, Presentation, parse_names};
+pub use presentation::{ImageKind, ImageSetting, PageSetting, Presentation, parse_names};
 pub use puzzle::Puzzle;
 pub use script_of::script_of;
 #[cfg(not(target_family = "wasm"))]

@@ -45,23 +45,34 @@ pub struct Presentation {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ImageSetting {
     pub line: usize,
-    /// The caption to show, counted from 1. Without one, the image is a strip of all captions.
-    pub stop_number: Option<u64>,
+    pub kind: ImageKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ImageKind {
+    /// One caption, counted from 1.
+    Step(u64),
+    /// All captions, as numbered stills.
+    Strip,
+    /// The whole story, as an animation.
+    Clip,
 }
 
 impl ImageSetting {
     fn parse(line: &mut Line<'_>) -> Result<ImageSetting, ParseError> {
-        let stop_number = if line.accept("step") {
-            Some(line.integer(grammar::number())?)
+        let kind = if line.accept("step") {
+            ImageKind::Step(line.integer(grammar::number())?)
         } else if line.accept("strip") {
-            None
+            ImageKind::Strip
+        } else if line.accept("clip") {
+            ImageKind::Clip
         } else {
-            return Err(line.expected(grammar::step_or_strip()));
+            return Err(line.expected(grammar::kind_of_image()));
         };
         line.expect_end()?;
         Ok(ImageSetting {
             line: line.number(),
-            stop_number,
+            kind,
         })
     }
 }
@@ -75,6 +86,10 @@ pub struct PageSetting {
 }
 
 impl PageSetting {
+    pub fn line(&self) -> usize {
+        self.line
+    }
+
     /// Interprets the setting's text with the page's own parser.
     ///
     /// # Errors

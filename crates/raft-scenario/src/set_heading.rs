@@ -18,7 +18,9 @@ pub fn with_heading(text: &str, heading: &str, value: &str) -> String {
     // The new line takes its indentation and its line ending from the line that is there now.
     let (written, ending) = lines[index];
     let margin = &written[..written.len() - written.trim_start().len()];
-    let new_line = format!("{margin}{heading}: {value}");
+    // A line that is replaced keeps its comment.
+    let comment = existing.and(written.find(" #")).map_or("", |start| &written[start..]);
+    let new_line = format!("{margin}{heading}: {value}{comment}");
     if existing.is_some() {
         lines[index] = (new_line.as_str(), ending);
     } else {

@@ -14,7 +14,7 @@ use playground_text::{Text, examples as words};
 use raft_playground::model::PartSet;
 use raft_playground::model::example::Example;
 use raft_playground::session::Action;
-use raft_playground::view::{PlayedExample, Remark, ScenarioRun, ScriptLines, script_of};
+use raft_playground::view::{ImageSetting, PlayedExample, Remark, ScenarioRun, ScriptLines, script_of};
 use serde::Serialize;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -38,6 +38,7 @@ pub(super) struct Editor {
 struct Draft {
     scenario: UserScenario,
     example: Rc<Example>,
+    image: Option<ImageSetting>,
     lines: ScriptLines,
 }
 
@@ -172,6 +173,7 @@ impl App {
         self.editor.draft = Some(Draft {
             scenario,
             example: Rc::new(played.example),
+            image: played.image,
             lines: played.lines,
         });
         self.editor.marked_line = None;
@@ -181,6 +183,16 @@ impl App {
             self.open_draft(&ctx.props().script);
             self.seek_to_line(ctx, line);
         }
+    }
+
+    /// The example and the image of the last draft that could be played, if it has this text.
+    pub(crate) fn played_draft(&self, text: &str) -> Option<(Rc<Example>, Option<ImageSetting>)> {
+        let draft = self
+            .editor
+            .draft
+            .as_ref()
+            .filter(|draft| &*draft.scenario.text == text)?;
+        Some((Rc::clone(&draft.example), draft.image))
     }
 
     /// Whether the example on screen has the same recording as the draft.

@@ -24,12 +24,7 @@ impl Playground {
     /// A copy of the history for making clips. The caller frees it.
     pub fn clip(&self) -> Option<Clip> {
         let (clip, look, lang) = self.with_app(App::clip)?;
-        Some(Clip {
-            clip,
-            look,
-            lang,
-            film: None,
-        })
+        Some(Clip::new(clip, look, lang))
     }
 
     /// A scenario that reproduces the cluster up to a time, or else up to the cursor.
@@ -46,6 +41,17 @@ pub struct Clip {
     lang: Lang,
     /// The animation that `plan` last prepared.
     film: Option<Film>,
+}
+
+impl Clip {
+    pub(super) fn new(clip: clip::Clip, look: Look, lang: Lang) -> Clip {
+        Clip {
+            clip,
+            look,
+            lang,
+            film: None,
+        }
+    }
 }
 
 /// See `ClipDefaults` in `web.d.ts`.

@@ -2,14 +2,15 @@
 //!
 //! The script uses a [`Figure`] in four steps. It creates the figure from an element's attributes. It may then load an
 //! example, with [`Figure::play`] or [`Figure::choose_example`]. It chooses a moment with [`Figure::open`], which puts
-//! the loaded example into the session, or with [`Figure::seek`]. Finally it draws a poster, a sheet or a strip.
+//! the loaded example into the session, or with [`Figure::seek`]. Finally it draws a poster, a sheet or a strip, or
+//! hands its story to a clip.
 //!
 //! A *sheet* is a poster as an element for printing.
 
 use std::rc::Rc;
 
 use playground_text::{Locale, Text, problems};
-use raft_playground::clip::{Clip, Look, STILLS_MAX};
+use raft_playground::clip::{Clip, Look, SECONDS_MAX, STILLS_MAX};
 use raft_playground::model::example::Example;
 use raft_playground::model::library::Library;
 use raft_playground::model::{Layers, PartSet};
@@ -18,10 +19,11 @@ use raft_playground::picture::Arrangement;
 use raft_playground::picture::poster::PHONE_DIAGRAM_WIDTH;
 use raft_playground::picture::svg::Element;
 use raft_playground::session::{Action, Session};
-use raft_playground::view::{ImageSetting, ScenarioRun, with_heading};
+use raft_playground::view::{ImageKind, ImageSetting, ScenarioRun, with_heading};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
+use super::Playground;
 use crate::app::element_script::to_js;
 use crate::page::options::{self, Attributes, Options};
 use crate::ring::shapes::node_of;
@@ -45,20 +47,37 @@ pub struct Figure {
 struct Outline {
     steps: usize,
     stills_max: usize,
+    seconds_max: u64,
     show: &'static str,
+    other_parts: String,
     asked: Option<RequestedImage>,
 }
 
 #[derive(Serialize)]
 struct RequestedImage {
     line: usize,
-    step: Option<u64>,
+    /// As in the script, such as `step 2`.
+    value: String,
 }
 
 /// Returns the scenario with the line `heading: value` in its header, replacing any line with the same heading.
 #[wasm_bindgen(js_name = withHeading)]
 pub fn script_with_heading(text: &str, heading: &str, value: &str) -> String {
     with_heading(text, heading, value)
+}
+
+#[wasm_bindgen]
+impl Playground {
+    /// Loads the editor's draft into a figure, if this text is the one that was played last. Returns whether it was.
+    #[wasm_bindgen(js_name = lendDraft)]
+    pub fn lend_draft(&self, text: &str, figure: &mut Figure) -> bool {
+        let Some((example, image)) = self.with_app(|app| app.played_draft(text)).flatten() else {
+            return false;
+        };
+        figure.example = Some(example);
+        figure.image = image;
+        true
+    }
 }
 
 #[wasm_bindgen]
@@ -127,15 +146,21 @@ impl Figure {
         to_js(&Outline {
             steps: self.example.as_ref().map_or(0, |example| example.stops.len()),
             stills_max: STILLS_MAX,
+            seconds_max: SECONDS_MAX,
             show: match show.map(Arrangement::of) {
                 _ if show.is_some_and(|show| show.has(PartSet::SEQUENCE)) => "sequence",
                 Some(Arrangement::LogsOnly) => "logs",
                 Some(Arrangement::LogsBelow) => "ring logs",
                 _ => "ring",
             },
-            asked: self.image.map(|ImageSetting { line, stop_number }| RequestedImage {
+            other_parts: show.map(PartSet::names_besides_pictures).unwrap_or_default(),
+            asked: self.image.map(|ImageSetting { line, kind }| RequestedImage {
                 line,
-                step: stop_number,
+                value: match kind {
+                    ImageKind::Step(number) => format!("step {number}"),
+                    ImageKind::Strip => "strip".to_owned(),
+                    ImageKind::Clip => "clip".to_owned(),
+                },
             }),
         })
     }
@@ -216,6 +241,13 @@ impl Figure {
         };
         let strip = clip.strip_of_example(&look).map_err(|why| self.error(&why))?;
         Ok(self.svg_and_alt_text(strip))
+    }
+
+    /// The whole story, for an animation. The caller frees it.
+    pub fn story(&mut self) -> super::clip::Clip {
+        let locale = self.locale();
+        let look = self.look();
+        super::clip::Clip::new(Clip::of_story(&mut self.session, locale), look, locale.lang)
     }
 
     /// The text of an image's file, followed by its alt text, which comes from its `<title>`.

@@ -40,9 +40,8 @@ pub(crate) fn view(props: &Props) -> Html {
         .map(|open| render_captions(open, props))
         .unwrap_or_default();
 
-    // The example that the cluster follows. If there is none, the headline takes the caption's place: either there are
-    // no captions, or the reader has changed the cluster.
-    let followed = open.as_ref().filter(|open| !open.has_left && !captions.is_empty());
+    // The example that the cluster follows. If there is none, the headline takes the caption's place.
+    let followed = open.as_ref().filter(|open| !open.has_left);
     let headline = if followed.is_none() {
         props.headline.html()
     } else {
@@ -82,7 +81,7 @@ pub(crate) fn view(props: &Props) -> Html {
             { headline }
             // The other captions are invisible, and make the height the same at every step.
             { for later.iter().map(|caption| html! { <div class="other">{ caption.clone() }</div> }) }
-            { page_extras.map(|(open, _)| room_for_verdicts(open, &captions, ui)) }
+            { page_extras.map(|(open, _)| room_for_extras(open, &captions, ui)) }
         </div>
     }
 }
@@ -92,25 +91,26 @@ fn verdict(open: &OpenExample, props: &Props) -> Option<Html> {
     example::verdict(open, props.extras.as_ref()?.guess, props.ui.locale)
 }
 
-/// An invisible copy of each caption that answers a question, below the longest verdict that it can get.
-fn room_for_verdicts(open: &OpenExample, captions: &[Html], ui: &Ui) -> Html {
-    let copy = |(question, answer): (&Stop, &Html)| {
+/// An invisible copy of each caption, with room for the longest verdict above it and the conclusions below the last.
+fn room_for_extras(open: &OpenExample, captions: &[Html], ui: &Ui) -> Html {
+    let longest_verdict = |question: &Stop| {
         let (choices, right) = question.choices()?;
         let wrong = choices.iter().filter(|choice| **choice != choices[right]);
         let verdict = practice::wrong(wrong.max_by_key(|choice| choice.len())?, &choices[right]);
-        Some(html! { <div class="other"><b>{ prose(&verdict.text(ui.locale), ui.locale) }</b>{ answer.clone() }</div> })
+        Some(html! { <b>{ prose(&verdict.text(ui.locale), ui.locale) }</b> })
     };
-    open.example.stops.iter().zip(&captions[1..]).filter_map(copy).collect()
+    let copy = |(index, caption): (usize, &Html)| {
+        let class = classes!("other", (index + 1 == captions.len()).then_some("last"));
+        let verdict = open.example.stops[..index].last().and_then(longest_verdict);
+        html! { <div {class}>{ verdict }{ caption.clone() }</div> }
+    };
+    captions.iter().enumerate().map(copy).collect()
 }
 
 /// Renders the caption of each [`Stop`]. An example without captions shows its description instead, at a stop that
-/// only marks its end. The result is empty if it has neither.
+/// only marks its end.
 fn render_captions(open: &OpenExample, Props { ui, .. }: &Props) -> Vec<Html> {
     let example = &open.example;
-    if !example.has_captions() && example.text.is_empty() {
-        return Vec::new();
-    }
-
     let caption = |stop: &Stop| {
         let text = if stop.is_end { &example.text } else { &stop.text };
         html! {

@@ -39,6 +39,8 @@ pub(crate) struct Props {
     /// What the author has chosen to hide, such as rows or pointers.
     pub(crate) omissions: Omissions,
     pub(crate) style: TableStyle,
+    /// The servers to mark as cut off.
+    pub(crate) cut_off: Vec<u64>,
     /// Where the leader has moved a follower's nextIndex back after a rejection.
     pub(crate) steps_back: Vec<StepBack>,
     pub(crate) selection: Selection,

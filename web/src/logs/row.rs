@@ -10,7 +10,7 @@
 
 use playground_text::{Text, logs, sequence};
 use raft_playground::model::table::{Omissions, Pointer, TableStyle};
-use raft_playground::model::{Highlight, LogEntry, LogRow, Role, Selection, ServerView, Target, prose};
+use raft_playground::model::{Highlight, Layer, LogEntry, LogRow, Role, Selection, ServerView, Target, prose};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
 use yew::prelude::*;
@@ -31,12 +31,16 @@ struct RowProps {
     hidden_columns: Vec<u64>,
     /// Whether each entry is a button that opens its details.
     has_buttons: bool,
+    /// Whether an entry that is not on disk yet looks different.
+    shows_disks: bool,
     crashes_server: bool,
     role: Role,
     name: Text,
     /// The server's role in words, unless it is hidden.
     title: Option<Text>,
     note: Option<String>,
+    /// Whether the note is the table's own, and says that the server is cut off.
+    is_cut_off: bool,
     term: u64,
     /// The range of indexes that is rendered.
     columns: Columns,
@@ -59,6 +63,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         _ => (props.marked, None),
     };
     let is_selected = selected_server == Some(row.server);
+    let is_cut_off = server.note.is_none() && props.cut_off.contains(&row.server);
     let row_props = RowProps {
         row: row.clone(),
         snapshot_facts: row.snapshot_facts(props.layers),
@@ -66,6 +71,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         omissions: props.omissions,
         hidden_columns: hidden_columns.to_vec(),
         has_buttons: props.has_buttons,
+        shows_disks: props.layers.has(Layer::Details),
         crashes_server: props.crashes_servers,
         role: server.role,
         name: server.name.clone(),
@@ -73,7 +79,9 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         note: server
             .note
             .as_ref()
-            .map(|note| prose::plain(note, props.ui.locale.names)),
+            .map(|note| prose::plain(note, props.ui.locale.names))
+            .or_else(|| is_cut_off.then(|| logs::cut_off().text(props.ui.locale))),
+        is_cut_off,
         term: server.term,
         // `visible_from` changes as the table scrolls, but `view` never reads it. A constant keeps the props equal, so
         // that the row is not rendered again.
@@ -184,7 +192,9 @@ fn heading(props: &RowProps, on_select: Callback<MouseEvent>) -> Html {
                 <span class={name_class}>{ name }</span>
             }
             <span class="role">{ title }</span>
-            if let Some(note) = &props.note { <span class="remark">{ note }</span> }
+            if let Some(note) = &props.note {
+                <span class={classes!("remark", props.is_cut_off.then_some("cut-off"))}>{ note }</span>
+            }
             // A log that has scrolled out of sight would look empty, so say where it ends.
             if let Some(last) = props.ends_before {
                 <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.locale) }</span>
@@ -278,7 +288,7 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
         "entry",
         term_class(term),
         if entry.committed { "committed" } else { "uncommitted" },
-        (!entry.durable).then_some("not-durable"),
+        (!entry.durable && props.shows_disks).then_some("not-durable"),
         entry.is_copy.then_some("copy"),
         differs.then_some("differs"),
         (props.selected_index == Some(index)).then_some("asked")

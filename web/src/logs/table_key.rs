@@ -20,6 +20,11 @@ pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> H
             "dashed",
             picture::key_uncommitted(),
         ),
+        (
+            layers.has(Layer::Details) && rows.iter().any(LogRow::has_unsaved),
+            "dotted",
+            picture::key_not_durable(),
+        ),
         (has_conflict, "flagged", picture::key_differs()),
         (rows.iter().any(|row| row.crashed), "faint", picture::key_kept()),
     ];

@@ -97,6 +97,11 @@ pub(super) fn logs(page: &Page) -> Part {
         layers,
         omissions: page.appearance.omissions,
         style: table_style(page),
+        cut_off: if page.is_lone_table() {
+            page.scene.cut_off_servers(layers)
+        } else {
+            Vec::new()
+        },
         steps_back: page.scene.steps_back().to_vec(),
         selection: page.scene.selection,
         marked: page.scene.marked,

@@ -10,11 +10,12 @@ use serde::{Deserialize, Serialize};
 use super::PointerKind;
 use crate::LogRow;
 use crate::lifeline_names::parse_lifeline;
+use crate::sequence_options::PictureKind;
 
 /// The list that an error message suggests.
 const VALID_EXAMPLE: &str = "S4, no-ops, nextIndex, matchIndex, retries, S1 <-> S2";
 
-/// What an author leaves out of the table and the sequence diagram.
+/// What an author leaves out of the pictures.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Omissions {
     /// Bit n is set if server n is hidden.
@@ -51,6 +52,20 @@ impl Omissions {
             }
         }
         Ok(omissions)
+    }
+
+    pub fn is_empty(self) -> bool {
+        self == Omissions::default()
+    }
+
+    /// Whether anything is left out of this kind of picture.
+    pub fn affect(self, picture: PictureKind) -> bool {
+        self.no_ops
+            || match picture {
+                PictureKind::Ring => false,
+                PictureKind::Logs => self.rows != 0 || self.match_index || self.next_index,
+                PictureKind::Sequence => self.rows != 0 || self.links != 0 || self.retries,
+            }
     }
 
     pub fn hides_pointer(self, kind: PointerKind) -> bool {

@@ -6,11 +6,11 @@
 use std::collections::VecDeque;
 
 use playground_model::Actor;
-use playground_model::example::Stop;
+use playground_model::example::{Awaited, Stop};
 
 use super::canvas::{Canvas, MARGIN};
 use super::rows::Row;
-use super::{Part, Subject};
+use super::{Part, Subject, Target};
 use crate::layout::{Font, Point};
 use crate::palette::{INK, PANEL};
 use crate::shape::{self, Shape};
@@ -24,6 +24,8 @@ pub(super) struct Numbers<'a> {
     waiting: VecDeque<(usize, &'a Stop)>,
     /// The simulation step of the caption whose number was drawn last.
     previous_step: Option<u64>,
+    /// The highest place that is clear of that number.
+    y_min: f64,
     /// How many parts the canvas had when that number was drawn.
     parts_before: usize,
     shapes: Vec<Shape>,
@@ -39,6 +41,7 @@ impl<'a> Numbers<'a> {
         Numbers {
             waiting: captions.into(),
             previous_step: None,
+            y_min: 0.0,
             parts_before: 0,
             shapes: Vec::new(),
         }
@@ -46,7 +49,15 @@ impl<'a> Numbers<'a> {
 
     /// Draws the numbers that belong above `row`. Call this before drawing the row.
     pub(super) fn add_before(&mut self, row: &Row, canvas: &mut Canvas) {
-        while let Some((nth, caption)) = self.waiting.pop_front_if(|(_, caption)| comes_before(caption, row)) {
+        while let Some(&(nth, caption)) = self.waiting.front()
+            && comes_before(caption, row)
+        {
+            // A reply may have to wait for the disk. Its number waits with it, unless the next number is due.
+            let is_next_due = self.waiting.get(1).is_some_and(|(_, next)| comes_before(next, row));
+            if caption.outline.awaited == Awaited::Sending && reply(caption, &canvas.parts).is_none() && !is_next_due {
+                break;
+            }
+            self.waiting.pop_front();
             self.draw_number(nth, caption, canvas);
         }
     }
@@ -74,25 +85,63 @@ impl<'a> Numbers<'a> {
             Some(part) => part.y,
             None => canvas.next_row_top() + NUMBER_RADIUS + NUMBER_GAP,
         };
+        let y = y.max(self.y_min);
+        self.y_min = y + 2.0 * NUMBER_RADIUS + NUMBER_GAP;
         self.shapes.extend(number_in_margin(nth + 1, y));
         canvas.continue_below(y + NUMBER_RADIUS + NUMBER_GAP);
         self.previous_step = Some(caption.step);
         self.parts_before = canvas.parts.len();
     }
 
-    /// Chooses the part beside which the next number goes, among those drawn since the previous number.
+    /// Chooses the part beside which the next number goes.
     ///
     /// The best part shows the event that the caption waited for. The next best is the last one that happened entirely
     /// after the previous caption, since the very last part may be a slow message that was sent before it.
     fn part_to_number<'p>(&self, caption: &Stop, parts: &'p [Part]) -> Option<&'p Part> {
+        let showing = |event: Awaited| {
+            parts
+                .iter()
+                .rfind(|part| shown_event(part, caption.step) == Some(event))
+        };
+        // A change without a badge shows in the message that caused it, or else in the one that it caused.
+        let events = [
+            caption.outline.awaited,
+            Awaited::Change,
+            Awaited::Arrival,
+            Awaited::Sending,
+        ];
         let candidates = &parts[self.parts_before..];
-        let is_awaited = |part: &&Part| part.points.iter().any(|(_, at)| at.step == caption.step);
         let is_new = |part: &&Part| part.points.iter().all(|(_, at)| Some(at.step) > self.previous_step);
-        let awaited = candidates.iter().rfind(is_awaited);
-        awaited
+        let reply = (caption.outline.awaited == Awaited::Sending).then(|| reply(caption, parts));
+        reply
+            .flatten()
+            .or_else(|| events.into_iter().find_map(showing))
             .or_else(|| candidates.iter().rfind(is_new))
             .or(candidates.last())
     }
+}
+
+/// The first message that the server which acts at a caption's moment sends from then on.
+fn reply<'p>(caption: &Stop, parts: &'p [Part]) -> Option<&'p Part> {
+    let mut points = parts.iter().flat_map(|part| &part.points);
+    let &(server, _) = points.find(|(_, at)| at.step == caption.step)?;
+    parts.iter().find(|part| {
+        let is_sending = |step| shown_event(part, step) == Some(Awaited::Sending);
+        part.points
+            .iter()
+            .any(|&(actor, at)| actor == server && at.step >= caption.step && is_sending(at.step))
+    })
+}
+
+/// What a part shows of a simulation step, if anything.
+fn shown_event(part: &Part, step: u64) -> Option<Awaited> {
+    let stamps = || part.points.iter().map(|(_, at)| at).filter(|at| at.step == step);
+    stamps().next()?;
+    Some(match part.target {
+        Some(Target::Message(sending)) if stamps().any(|at| at.event == sending) => Awaited::Sending,
+        Some(Target::Message(_)) => Awaited::Arrival,
+        _ => Awaited::Change,
+    })
 }
 
 /// Whether a caption's number belongs above this row.

@@ -169,6 +169,20 @@ fn tally_row(count: &Count, group: &TallyGroup, group_name: Text, lifelines: &[A
         Some(entry) => words::copies_known(count.server, entry.clone(), share),
         None => words::votes_counted(count.server, share),
     };
+    // A voter without a lifeline has no tick, so the title names it.
+    let is_counted_unseen =
+        |mark: &&VoteMark| mark.state == VoteState::Granted && !lifelines.contains(&Actor::Server(mark.from));
+    let unseen: Vec<Text> = group
+        .marks
+        .iter()
+        .filter(is_counted_unseen)
+        .map(|mark| story::server(mark.from))
+        .collect();
+    let title = if unseen.is_empty() {
+        title
+    } else {
+        words::including(title, unseen)
+    };
     let cells = group
         .marks
         .iter()

@@ -7,7 +7,7 @@ use playground_text::{controls, logs};
 
 use super::{BOLD, FONT, HEAD_HEIGHT, MARGIN, POINTER_FONT, text_at};
 use crate::layout::{Font, Point};
-use crate::palette::{BAD, INK, MUTED};
+use crate::palette::{BAD, INK, MUTED, Shade};
 use crate::{Mark, Picture};
 
 /// If the names and roles would take a larger share of the table's width side by side, the roles go below the names.
@@ -26,6 +26,8 @@ pub(super) struct Headings {
     is_stacked: bool,
     /// Where the entries begin.
     pub(super) right: f64,
+    /// The servers that are marked as cut off, unless they have a note.
+    cut_off: Vec<u64>,
 }
 
 impl Picture {
@@ -55,7 +57,7 @@ impl Picture {
     }
 
     /// Lays out the headings of a table of this width, so that they line up in all rows, and with those of `peers`.
-    pub(super) fn lay_out_headings(&self, scene: &Scene, peers: &[Rc<Scene>], width: f64) -> Headings {
+    pub(super) fn lay_out_headings(&self, scene: &Scene, peers: &[Rc<Scene>], width: f64, is_alone: bool) -> Headings {
         let name_width = |server: &ServerView| BOLD.width(&self.row_name(server, width));
         let title_width = |server: &ServerView| self.row_title(server).map_or(0.0, |title| BOLD.width(&title));
         let servers = || {
@@ -82,21 +84,28 @@ impl Picture {
         };
 
         // A note takes the second line, so its row keeps the role beside the name.
+        let cut_off = if is_alone {
+            scene.cut_off_servers(self.layers)
+        } else {
+            Vec::new()
+        };
         let with_notes = servers().filter_map(|server| {
-            let note_right = MARGIN + NOTE_FONT.width(&self.row_note(server)?);
+            let (note, _) = self.row_note(server, &cut_off)?;
+            let note_right = MARGIN + NOTE_FONT.width(&note);
             Some(note_right.max(title_left + title_width(server)))
         });
         Headings {
             title_left,
             is_stacked,
             right: with_notes.fold(right, f64::max) + MARGIN,
+            cut_off,
         }
     }
 
     /// A server's name, role and note, on one or two lines.
     pub(super) fn row_heading(&self, server: &ServerView, headings: &Headings, width: f64, middle: f64) -> Vec<Mark> {
         let title = self.row_title(server);
-        let note = self.row_note(server);
+        let note = self.row_note(server, &headings.cut_off);
         let is_title_below = headings.is_stacked && title.is_some() && note.is_none();
         let has_two_lines = is_title_below || note.is_some();
         let first_y = middle - if has_two_lines { LINE_HEIGHT / 2.0 } else { 0.0 };
@@ -116,7 +125,7 @@ impl Picture {
 
         let name = text_at(self.row_name(server, width), BOLD, INK, Point::new(MARGIN, first_y));
         let title = title.map(|title| text_at(title, font, color, title_start));
-        let note = note.map(|note| text_at(note, NOTE_FONT, INK, below));
+        let note = note.map(|(note, color)| text_at(note, NOTE_FONT, color, below));
         [name].into_iter().chain(title).chain(note).collect()
     }
 
@@ -129,7 +138,12 @@ impl Picture {
         is_shown.then(|| self.localize(&server.title()))
     }
 
-    fn row_note(&self, server: &ServerView) -> Option<String> {
-        server.note.as_ref().map(|note| prose::plain(note, self.locale.names))
+    fn row_note(&self, server: &ServerView, cut_off: &[u64]) -> Option<(String, Shade)> {
+        match &server.note {
+            Some(note) => Some((prose::plain(note, self.locale.names), INK)),
+            None => cut_off
+                .contains(&server.id)
+                .then(|| (self.localize(&logs::cut_off()), BAD)),
+        }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! | the playground shows | the clip covers | method |
 //! | --- | --- | --- |
+//! | a script that is filmed by itself | its whole story | `story_range` |
 //! | an example with stops | all the stops | `example_range` |
 //! | an example without stops | its commands and their consequences | `script_range` |
 //! | the reader's own cluster | the reader's last action and its consequences | `last_action_range` |
@@ -10,7 +11,7 @@
 //! A range that would play for too long is shortened. All ranges are in simulated microseconds.
 
 use super::{Clip, Look, Range};
-use crate::session::{Moment, Position};
+use crate::session::{Moment, Position, Session};
 
 /// Commands this close together count as one action by the reader, such as the two timeouts that cause a split vote.
 const SAME_ACTION_US: u64 = 20_000;
@@ -34,6 +35,14 @@ pub(super) struct Script {
 }
 
 impl Script {
+    pub(super) fn of(session: &mut Session) -> Script {
+        let (recording, _) = session.recorded();
+        Script {
+            commands: recording.commands.iter().map(|&(moment, _)| moment).collect(),
+            timeout_us: session.world().settings().election_timeout_us_min,
+        }
+    }
+
     /// The actions whose commands ran within the first `steps` steps of the simulation, latest first. Each range runs
     /// from an action's first command to its last.
     fn actions_within(&self, steps: u64) -> impl Iterator<Item = Range> {
@@ -86,6 +95,28 @@ impl Clip {
         }
 
         self.example.as_ref().map_or(0, |example| example.start_us)..=last_stop_us
+    }
+
+    /// The range from the author's first action or line to the script's last caption, or else to its end.
+    pub(super) fn story_range(&mut self, script: &Script) -> Range {
+        let Some(example) = self.example.clone() else {
+            return self.script_range(script);
+        };
+        let first_stop = &example.stops[0];
+        let actions = script.commands.iter().map(|command| command.at.0);
+        let first_action_us = actions.filter(|&us| us >= example.start_us).min();
+        let from_us = match first_action_us {
+            Some(us) if us < first_stop.us && first_stop.outline.narration.iter().all(|line| line.us >= us) => us,
+            _ => example.start_us,
+        };
+
+        let last_stop_us = example.stops[example.stops.len() - 1].us;
+        if example.has_captions() && last_stop_us > from_us {
+            from_us..=last_stop_us
+        } else {
+            // No caption ends the story, so it runs until the cluster has settled.
+            from_us..=last_stop_us.max(*self.script_range(script).end())
+        }
     }
 
     /// The range from the first command to the consequences of the last one that a clip could reach.

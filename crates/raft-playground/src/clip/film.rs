@@ -6,6 +6,7 @@
 use playground_model::Subtitle;
 use playground_model::example::{Outline, Stop};
 use playground_model::prose::Span;
+use playground_picture::Arrangement;
 use playground_picture::sheet::FrameLayout;
 use playground_text::{Text, beats, share as words};
 use playground_view::explain::happening::Weight;
@@ -111,6 +112,11 @@ impl Clip {
             None => footage.moment_at(to.us),
         };
 
+        // A table shows no messages, so the story does not wait for them.
+        let layers = match look.arrangement {
+            Arrangement::LogsOnly => look.layers.without_messages(),
+            _ => look.layers,
+        };
         let mut beats = if self.shown_scene.trace.is_some() {
             self.beats_of_trace(&footage, next.is_some())
         } else {
@@ -118,14 +124,14 @@ impl Clip {
             let mut stops = self.example.iter().flat_map(|example| example.stops.iter().enumerate());
             let is_ahead = |&(nth, ahead): &(usize, &Stop)| Some(nth) > shot.example_stop && ahead.moment() >= stop;
             let outline = stops.find(is_ahead).map_or(&no_outline, |(_, ahead)| &ahead.outline);
-            of_story(&footage, outline, stop, look.layers, self.locale)
+            of_story(&footage, outline, stop, layers, self.locale)
         };
         if !look.has_captions {
             for beat in &mut beats {
                 beat.text = beats::verbatim("");
             }
         }
-        tell(&footage, &beats, stop, look.layers, self.locale)
+        tell(&footage, &beats, stop, layers, self.locale)
     }
 
     /// A trace has no happenings, so its lines come from its story.

@@ -80,11 +80,8 @@ impl Clip {
     /// consequences.
     pub fn of_session(session: &mut Session, locale: impl Into<Locale>) -> Clip {
         let mut clip = Clip::of_moment(session, locale);
-        let (recording, now) = session.recorded();
-        let script = Script {
-            commands: recording.commands.iter().map(|&(moment, _)| moment).collect(),
-            timeout_us: session.world().settings().election_timeout_us_min,
-        };
+        let (_, now) = session.recorded();
+        let script = Script::of(session);
         let scene = session.scene();
         // `clip.example` is set only if the history on screen is the open example's own.
         let (Some(open), Some(_)) = (&scene.example, &clip.example) else {
@@ -101,6 +98,15 @@ impl Clip {
         if clip.default_range.contains(&open.example.start_us) {
             clip.default_range = open.example.start_us..=*clip.default_range.end();
         }
+        clip
+    }
+
+    /// A clip of the open example's whole story. Unlike [`Clip::of_session`], it never chooses a part of a long story,
+    /// so filming it can fail.
+    pub fn of_story(session: &mut Session, locale: impl Into<Locale>) -> Clip {
+        let mut clip = Clip::of_moment(session, locale);
+        let script = Script::of(session);
+        clip.default_range = clip.story_range(&script);
         clip
     }
 

@@ -124,7 +124,7 @@ impl Clip {
     }
 
     /// The caption of a poster that is not at a captioned stop: a puzzle's task, the scenario's description, a trace's
-    /// latest event, or else the headline, which sums up the cluster's state.
+    /// latest event, or else the headline, which sums up the state of a cluster without a scenario.
     fn fallback_caption(&self, scene: &Scene, layers: Layers) -> Option<Vec<Span>> {
         let task = scene.current_stop().filter(|stop| !stop.is_end).map(|stop| &stop.text);
         let description = self.example.as_ref().map(|example| &example.text);
@@ -132,6 +132,10 @@ impl Clip {
             && !text.is_empty()
         {
             return Some(prose::spans(text, self.locale.names));
+        }
+        // The author has chosen to say nothing. The room stays, because the live figure needs it once the reader acts.
+        if self.example.is_some() {
+            return Some(Vec::new());
         }
         if scene.trace.is_some() {
             let latest_event = scene.latest_news()?;

@@ -3,8 +3,8 @@
 //! The other shots come from the events of the history.
 
 use playground_model::{Layers, Scene};
-use playground_picture::svg::Element;
-use playground_picture::{poster, strip};
+use playground_picture::svg::{Colors, Element};
+use playground_picture::{Still, poster, strip};
 use playground_text::{Text, share as words};
 
 use super::calm::calm_layers;
@@ -64,12 +64,10 @@ impl Clip {
             })
             .collect();
         let width = look.width.unwrap_or(poster::WIDTH);
-        Ok(strip::draw(
-            &self.still_settings(look),
-            panels,
-            width,
-            heading,
-            &self.describe(shots),
-        ))
+        let still = Still {
+            colors: Colors::Flat(look.theme),
+            ..self.still_settings(look)
+        };
+        Ok(strip::draw(&still, panels, width, heading, &self.describe(shots)))
     }
 }

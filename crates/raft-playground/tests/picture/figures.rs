@@ -6,7 +6,7 @@
 use raft_playground::clip::{Clip, Look};
 use raft_playground::model::Layer;
 use raft_playground::model::example::Example;
-use raft_playground::view::{library, parse_names, with_heading};
+use raft_playground::view::{ImageKind, library, parse_names, with_heading};
 
 use super::*;
 
@@ -329,12 +329,12 @@ fn the_header_says_what_the_image_shows() {
     let script = script_with_image_heading();
     let poster = image_heading(&script).unwrap();
     assert_eq!(poster.line, 3);
-    assert_eq!(poster.stop_number, Some(2));
+    assert_eq!(poster.kind, ImageKind::Step(2));
 
     // Setting the heading again replaces it.
     let strip = image_heading(&with_heading(&script, "image", "Strip")).unwrap();
     assert_eq!(strip.line, 3);
-    assert_eq!(strip.stop_number, None);
+    assert_eq!(strip.kind, ImageKind::Strip);
 }
 
 #[test]
@@ -421,4 +421,102 @@ fn a_still_leaves_out_the_routine_but_not_the_news() {
     assert!(poster(routine, "-replies").contains("data-message"));
     assert!(poster("at 0 ms: write k=7 to S1\nwhen S1 logged k=7", "").contains("data-message"));
     assert_ne!(poster("at 0 ms: crash S1", ""), poster("at 0 ms: crash S1", "-timers"));
+}
+
+fn poster_texts(script: &str, look: &Look) -> Vec<String> {
+    texts(&clip_of(script).poster(Some(0), look))
+}
+
+const TWO_LEADERS: &str = "version: 2
+title: Two leaders
+leader: S1
+client timeout: 5 s
+at 0 ms: partition S1, S2 | the rest; write x=1 by c1 to S1
++100 ms: time out S3
+when S3 leads: write x=2 by c2 to S3
++200 ms: say: Both lead.";
+
+#[test]
+fn a_ring_without_no_ops_numbers_its_entries() {
+    let shown = poster_texts(&with_heading(TWO_LEADERS, "hide", "no-ops"), &Look::default());
+    let count = |text: &str| shown.iter().filter(|word| *word == text).count();
+    assert_eq!(count("no-op"), 0, "{shown:?}");
+    assert_eq!([count("1"), count("3")], [0, 5], "{shown:?}");
+    assert_eq!([count("x=1"), count("x=2")], [2, 3]);
+}
+
+#[test]
+fn a_lone_table_marks_the_servers_that_are_cut_off() {
+    let cut_off = |look: &Look| {
+        poster_texts(TWO_LEADERS, look)
+            .iter()
+            .filter(|text| *text == "cut off")
+            .count()
+    };
+    assert_eq!(cut_off(&logs_only()), 2);
+    let with_ring = Look {
+        arrangement: Arrangement::LogsBelow,
+        ..Look::default()
+    };
+    assert_eq!(cut_off(&with_ring), 0);
+}
+
+#[test]
+fn a_table_without_captions_explains_its_cells_and_says_nothing_else() {
+    let script = "version: 2\ntitle: Quiet\nservers: 3\nleader: S1\nat 0 ms: write x=1 to S1\nwhen S2 logged x=1";
+    let shown = poster_texts(script, &logs_only());
+    assert!(shown.iter().any(|text| text == "not on disk yet"), "{shown:?}");
+    assert!(!shown.iter().any(|text| text.ends_with('.')), "{shown:?}");
+}
+
+#[test]
+fn a_line_that_changes_nothing_in_the_picture_gets_a_warning() {
+    for (show, heading, value, has_effect) in [
+        ("ring", "hide", "no-ops", true),
+        ("ring", "hide", "S4, nextIndex", false),
+        ("ring logs", "hide", "S4", true),
+        ("logs", "hide", "retries", false),
+        ("ring", "lifelines", "S1, S2", false),
+        ("sequence", "lifelines", "S1, S2", true),
+        ("ring", "layers", "+fields", false),
+        ("logs", "layers", "-timers", false),
+        ("logs", "layers", "-progress", true),
+    ] {
+        let script = with_heading(&with_heading(TWO_LEADERS, "show", show), heading, value);
+        let played = ScenarioRun::new(&script).and_then(|run| run.finish(Lang::En)).unwrap();
+        assert_eq!(played.note.is_none(), has_effect, "{script}");
+    }
+}
+
+#[test]
+fn a_clip_runs_from_the_first_action_to_the_last_caption() {
+    let example = Rc::new(example(TWO_LEADERS).unwrap());
+    let mut session = session_at_stop(Rc::clone(&example), 0);
+    let mut clip = Clip::of_story(&mut session, Lang::En);
+    assert_eq!(clip.default_range(), example.start_us..=example.stops[0].us);
+
+    let film = clip.film(&clip.default_range(), &Look::default()).unwrap();
+    let first_lines: Vec<String> = (0..2).flat_map(|nth| texts(&clip.frame(&film, nth).unwrap())).collect();
+    assert!(
+        first_lines.iter().any(|text| text.contains("network splits")),
+        "{first_lines:?}"
+    );
+}
+
+#[test]
+fn a_small_tray_shows_the_entry_that_a_caption_points_at() {
+    let writes = "write a=1 to S1; write b=2 to S1; write c=3 to S1; write d=4 to S1";
+    let script =
+        format!("version: 2\ntitle: T\nleader: S1\nat 0 ms: {writes}\n+200 ms: say: Here.\n    look at entry 2");
+    let mut session = session_at_stop(example(&script).unwrap(), 0);
+    session.update(Action::GoToStop(0));
+    let name = session.scene().logs[0].entry(2).unwrap().label;
+    let shown = texts(&draw(&mut session, &still((390.0, 400.0), Lang::En)));
+    assert_eq!(shown.iter().filter(|text| **text == *name).count(), 5, "{shown:?}");
+}
+
+#[test]
+fn replacing_a_header_line_keeps_its_comment() {
+    let script = with_heading("title: T\nshow: ring # for the blog\n", "show", "logs");
+    assert_eq!(script, "title: T\nshow: logs # for the blog\n");
 }

@@ -201,3 +201,43 @@ fn a_no_op_that_commits_a_write_is_drawn_by_default() {
         &["S1: crashes", "OK: has no-op", "commits x=1"],
     );
 }
+
+/// For each caption, the row that is nearest to its number.
+fn numbered_rows(script: &str) -> Vec<String> {
+    let drawing = drawing(&mut played(&format!("show: sequence\n{script}")).unwrap());
+    let row_beside = |shape: &Shape| {
+        let Shape::Label(number) = shape else { return None };
+        let distance = |part: &&Part| (part.y - number.bounds().center().y).abs();
+        let labeled = drawing.parts.iter().filter(|part| !part.text.is_empty());
+        let nearest = labeled.min_by(|one, other| distance(one).total_cmp(&distance(other)))?;
+        Some(nearest.text.replace('\u{a0}', " "))
+    };
+    drawing.numbers.iter().filter_map(row_beside).collect()
+}
+
+#[test]
+fn a_number_is_beside_the_event_that_its_caption_waited_for() {
+    let write = numbered_rows(
+        "leader: S1
+at 0 ms: write x=1 by c1 to S1
+when S1 logged x=1: say: One.
+when S2 logged x=1: say: Two.
+when x=1 is committed: say: Three.
+when c1 was told x=1: say: Four.",
+    );
+    assert_in_order(&write, &["write x=1", "AppendEntries", "commits x=1", "x=1 written"]);
+
+    // A server's vote shows in its reply, although the request arrives in the same step.
+    let election = numbered_rows(
+        "at 0 ms: time out S1
+when S2 granted S1: say: One.
+when S1 leads: say: Two.",
+    );
+    assert_in_order(&election, &["vote granted", "leader"]);
+}
+
+#[test]
+fn a_tally_names_the_voters_that_have_no_lifeline() {
+    let script = "leader: S1\nlifelines: S1, S2\nlayers: +states\nat 0 ms: write x=1 to S1\n+60 ms: say: Done.";
+    assert_in_order(&rows_of(script), &["3 of 3 voters, 2 needed (including S3)"]);
+}

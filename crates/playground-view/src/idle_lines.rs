@@ -1,0 +1,65 @@
+//! Warns of the header lines that change nothing in the pictures that a scenario shows, such as `lifelines:` above a
+//! ring. The reader can still switch to a picture in which they count, so they are not errors.
+
+use playground_model::example::Example;
+use playground_model::sequence_options::PictureKind;
+use playground_model::{Layers, PartSet};
+use playground_text::{Text, mistakes};
+use raft_scenario::{ImageKind, Scenario};
+
+pub(super) fn warnings(scenario: &Scenario, example: &Example) -> Option<Text> {
+    let header = &scenario.presentation;
+    let pictures = shown_pictures(scenario, example);
+    let has_sequence = pictures.contains(&PictureKind::Sequence);
+    let layers = header.layers.as_ref().and_then(|line| line.parse(Layers::parse).ok());
+    let omissions = example.sequence.omissions;
+    let layers_count = |&picture: &PictureKind| layers.is_some_and(|layers| layers.differ_from_default_in(picture));
+
+    let lines = [
+        (
+            "layers",
+            &header.layers,
+            layers == Some(Layers::DEFAULT) || pictures.iter().any(layers_count),
+        ),
+        (
+            "hide",
+            &header.hide,
+            omissions.is_empty() || pictures.iter().any(|&picture| omissions.affect(picture)),
+        ),
+        ("lifelines", &header.lifelines, has_sequence),
+        ("labels", &header.labels, has_sequence),
+    ];
+    let mut idle: Vec<(usize, &str)> = lines
+        .into_iter()
+        .filter(|&(.., has_effect)| !has_effect)
+        .filter_map(|(heading, setting, _)| Some((setting.as_ref()?.line(), heading)))
+        .collect();
+    idle.sort_unstable();
+    let warning = |(line, heading): (usize, &str)| mistakes::warning(line as u64, mistakes::no_effect(heading));
+    idle.into_iter().map(warning).reduce(mistakes::sentences)
+}
+
+/// The pictures of the header and of the captions.
+fn shown_pictures(scenario: &Scenario, example: &Example) -> Vec<PictureKind> {
+    let show = example.presentation.show.unwrap_or(PartSet::RING);
+    let of_header = [
+        (PartSet::RING, PictureKind::Ring),
+        (PartSet::LOGS, PictureKind::Logs),
+        (PartSet::SEQUENCE, PictureKind::Sequence),
+    ];
+    let of_header = of_header.into_iter().filter(|(part, _)| show.has(*part));
+    let mut pictures: Vec<PictureKind> = of_header.map(|(_, picture)| picture).collect();
+    // A caption without a `show:` line has the sequence diagram's look.
+    let of_captions = example.sequence.looks.iter().map(|look| look.picture);
+    pictures.extend(of_captions.filter(|&picture| picture != PictureKind::Sequence));
+    // A clip has the ring instead of a diagram.
+    if scenario
+        .presentation
+        .image
+        .is_some_and(|image| image.kind == ImageKind::Clip)
+        && show.has(PartSet::SEQUENCE)
+    {
+        pictures.push(PictureKind::Ring);
+    }
+    pictures
+}
