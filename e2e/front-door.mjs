@@ -1,7 +1,7 @@
-// Makes the pictures that people see before they open the page: the README's clip, and the previews of links pasted
-// into chats. It uses only the element's public methods. The results are committed.
+// Makes the pictures that people see before they open the page: the previews of links pasted into chats. It
+// uses only the element's public methods. The results are committed.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
 import playwright from "playwright-core";
@@ -15,7 +15,6 @@ const repoPath = (name) => fileURLToPath(new URL(`../${name}`, import.meta.url))
 const SEED = 19;
 // When the pictured write is sent: between two heartbeats, so that the entry travels alone.
 const WRITE_US = 722_000;
-const CRASH_US = 820_000;
 
 /**
  * The scene in each page's preview: a write in flight, an election, and a write during a partition. Each function runs
@@ -79,28 +78,6 @@ async function openCluster(lang) {
   return { page, playground };
 }
 
-/** Saves the README's clip: a write, the leader's crash and the next election. */
-async function saveClip() {
-  const { playground } = await openCluster("en");
-  const bytes = await playground.evaluate(
-    async (element, [fromUs, crashUs]) => {
-      element.write("z", "9");
-      element.seek(crashUs);
-      const { leader } = element.snapshot();
-      element.crash(leader);
-      const hasNewLeader = () => ![null, leader].includes(element.snapshot().leader);
-      while (!hasNewLeader()) element.seek(element.snapshot().nowUs + 1_000);
-      // End a little later, so that the clip shows the new leader at work.
-      const gif = await element.toGIF({ fromUs, toUs: element.snapshot().nowUs + 45_000 });
-      // A Blob cannot be returned from the page.
-      return [...new Uint8Array(await gif.arrayBuffer())];
-    },
-    [WRITE_US, CRASH_US],
-  );
-  writeFileSync(repoPath("docs/clip.gif"), Buffer.from(bytes));
-  console.log("docs/clip.gif");
-}
-
 /** Copies the title and description from a page's HTML into the card. Runs in the browser. */
 function fillCard(html) {
   const source = new DOMParser().parseFromString(html, "text/html");
@@ -120,7 +97,6 @@ async function savePreview(name) {
   console.log(`web/previews/preview-${name}.png`);
 }
 
-await saveClip();
 for (const name of ["index", "learn", "learn.zh", "compare", "compare.zh"]) await savePreview(name);
 await browser.close();
 server.close();

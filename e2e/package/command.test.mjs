@@ -19,6 +19,7 @@ import {
   renameSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -27,6 +28,7 @@ import { createInterface } from "node:readline";
 import { afterEach, beforeEach, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
+import sharp from "sharp";
 import { optimize } from "svgo";
 
 import { sourceIn } from "../../web/element/image-file.js";
@@ -82,6 +84,59 @@ test("a folder gets an image beside each script, and --check finds those that ar
     [script, script],
   );
 });
+
+const CLIP = `version: 2
+title: A crash
+servers: 3
+leader: S1
+show: logs
+image: clip
+at 0 ms: crash S3
++10 ms: say: S3 is down.
+`;
+
+/** Makes sharp available to the test's project, as `npm install` would. */
+function installSharp() {
+  mkdirSync(join(cwd, "node_modules"));
+  symlinkSync(repoPath("e2e/node_modules/sharp"), join(cwd, "node_modules/sharp"), "junction");
+}
+
+test("a clip is drawn once, and is checked by its frames without sharp", async () => {
+  installSharp();
+  write("a.raft", CLIP);
+  assert.match(runCli("render", ".").stdout, /Wrote a\.raft\.gif/);
+  const { format, width, pages } = await sharp(join(cwd, "a.raft.gif"), { animated: true }).metadata();
+  assert.deepEqual([format, width, pages > 1], ["gif", 640, true]);
+
+  rmSync(join(cwd, "node_modules"), { recursive: true });
+  write("a.raft", `# This comment changes no frame.\n${CLIP}`);
+  assert.equal(runCli("render", ".").stdout, "1 image is up to date.\n");
+  write("a.raft", CLIP.replace("is down", "has crashed"));
+  assert.match(runCli("render", ".", "--check").stderr, /a\.raft\.gif is out of date/);
+});
+
+test("a PNG has twice the image's size, and is checked like a clip", async () => {
+  installSharp();
+  write("learner.raft", script);
+  assert.equal(render("-o", "a.png").status, 0);
+  assert.equal((await sharp(join(cwd, "a.png")).metadata()).width, 2 * 680);
+  assert.equal(render("-o", "a.png", "--check").status, 0);
+  assert.equal(render("-o", "a.png", "--check", "--step", "1").status, 1);
+});
+
+test(
+  "without a font, the command says what to install and writes nothing",
+  { skip: process.platform !== "linux" },
+  () => {
+    installSharp();
+    write("a.raft", CLIP);
+    write("fonts.conf", "<fontconfig><cachedir>.</cachedir></fontconfig>");
+    const env = { ...process.env, FONTCONFIG_FILE: join(cwd, "fonts.conf") };
+    const { stderr, status } = spawnSync(process.execPath, [CLI, "render", "a.raft", "-o", "out/a.gif"], { cwd, env });
+    assert.match(String(stderr), /No font is installed/);
+    assert.deepEqual([status, exists("out")], [1, false]);
+  },
+);
 
 test("--check warns of images whose script is gone", () => {
   write("kept.raft", script);
@@ -202,6 +257,9 @@ test("an error message names the file or the option", () => {
     ["render a.raft --theme blue", 2, /^--theme must be/],
     ["render a.raft --step", 2, /^--step needs a value/],
     ["render a.raft --tidy --lang zh", 2, /^render 没有 --tidy/],
+    ["render a.raft -o a.jpg", 2, /must end in \.svg, \.png or \.gif/],
+    ["render a.raft -o a.gif --step 1", 2, /^--step and -o a\.gif/],
+    ["render a.raft -o a.gif", 1, /npm install --save-dev sharp/],
     ["render . --strip", 2, /image: strip/],
     ["render - --watch", 2, /^--watch needs a folder/],
     ["copy site --check", 2, /^--check is not an option of copy/],
@@ -278,7 +336,7 @@ test("an image from release b27cf527 is still read, even if only its attribute h
 
 test("the README and the gallery show current figures, and their scripts", () => {
   const { status, stderr } = runCli("render", repoPath("docs"), "--check");
-  assert.equal(status, 0, `${stderr}Run: node dist/cli.mjs render docs`);
+  assert.equal(status, 0, `${stderr}Run in e2e/: node ../dist/cli.mjs render ../docs`);
   const [readme, source] = ["README.md", "docs/figures/minority.raft"].map((name) =>
     readFileSync(repoPath(name), "utf8"),
   );

@@ -7,7 +7,7 @@ import AxeBuilder from "@axe-core/playwright";
 import { sourceIn } from "../../web/element/image-file.js";
 import { ANY, t, zh } from "../texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
-import { imageOf } from "./posters.mjs";
+import { imageOf, isCurrentImage } from "./posters.mjs";
 
 const LAPTOP = { width: 1280, height: 800 };
 
@@ -147,6 +147,30 @@ when S1 lost its quorum
   await page.keyboard.insertText("version: 2\n");
   await expect(status).toContainText(t("editor.in_line", 7, t("failures.not_true", ANY)));
   await expect(note).toBeHidden();
+});
+
+test("the editor saves the clip that the command would draw, and its menus never damage the script", async ({
+  page,
+}) => {
+  await page.setViewportSize(LAPTOP);
+  const playground = await Playground.open(page, "index.html#figure");
+  const { editor, text } = locateEditorParts(playground);
+  const script =
+    "version: 2\nimage: step 3\ntitle: Down\nshow: sequence time\nleader: S1\nat 0 ms: crash S3; say: Down.\n";
+  await replaceText(text, script);
+  await expect(editor.getByRole("alert")).toContainText("image: step 3");
+  await editor.getByLabel(t("clip.show")).selectOption("logs");
+  await expect(text).toContainText(/image: step 3.*show: logs time/);
+
+  await editor.getByLabel(t("clip.steps")).selectOption("clip");
+  await expect(editor.locator(".image canvas")).toBeVisible();
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    playground.button(t("editor.save_clip")).click(),
+  ]);
+  expect(download.suggestedFilename()).toBe("down.raft.gif");
+  const edited = script.replace("step 3", "clip").replace("sequence", "logs");
+  expect(await isCurrentImage(edited, download)).toBe(true);
 });
 
 test("the figure follows the script, and one click saves the image that the command would draw", async ({ page }) => {

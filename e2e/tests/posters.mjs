@@ -1,6 +1,6 @@
 // Posters and images, drawn by the command that authors use.
 
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -25,4 +25,15 @@ export function imageOf(script) {
     encoding: "utf8",
     input: script,
   });
+}
+
+/** Whether `render --check` accepts a downloaded file as the script's image. */
+export async function isCurrentImage(script, download) {
+  const source = test.info().outputPath("figure.raft");
+  const image = test.info().outputPath(download.suggestedFilename());
+  writeFileSync(source, script);
+  await download.saveAs(image);
+  return (
+    spawnSync(process.execPath, [join(pageFolder, "cli.mjs"), "render", source, "-o", image, "--check"]).status === 0
+  );
 }

@@ -79,8 +79,11 @@ function checkValues(flags) {
   const { output } = flags;
   if (flags.strip && flags.step !== undefined) throw wrongUsage(words("conflict", "--step", "--strip"));
   if (flags.check && flags.watch) throw wrongUsage(words("conflict", "--check", "--watch"));
-  if (output !== undefined && output !== STDIO_PATH && extname(output).toLowerCase() !== ".svg") {
-    throw wrongUsage(words("not_svg", output));
+  if (output !== undefined && output !== STDIO_PATH) {
+    const format = formatOf(output);
+    const stillFlag = (flags.strip && "--strip") || (flags.step !== undefined && "--step");
+    if (!format) throw wrongUsage(words("bad_extension", output));
+    if (format === "gif" && stillFlag) throw wrongUsage(words("conflict", stillFlag, `-o ${output}`));
   }
   for (const name of /** @type {const} */ (["theme", "lang"])) {
     const value = flags[name];
@@ -89,6 +92,13 @@ function checkValues(flags) {
     }
   }
 }
+
+/**
+ * The format that a file's name asks for, if it is one of ours.
+ * @param {string} name
+ */
+export const formatOf = (name) =>
+  /** @type {const} */ (["svg", "png", "gif"]).find((format) => extname(name).toLowerCase() === `.${format}`);
 
 export function help() {
   const table = (/** @type {string[][]} */ rows) => rows.map(([syntax, about]) => `  ${syntax.padEnd(36)}${about}`);
@@ -100,7 +110,7 @@ export function help() {
   const options = table([
     ["--check", words("check")],
     ["--watch", words("watch")],
-    ["-o, --output FILE.svg", words("output")],
+    ["-o, --output FILE", words("output")],
     ["--step N", words("step")],
     ["--strip", words("strip")],
     [`--theme ${CHOICES.theme.join("|")}`, words("theme")],

@@ -1,13 +1,15 @@
-// Reads a `.raft` script and draws it as SVG, by running the page's WebAssembly module (the "program") in Node.
+// Reads a `.raft` script and plans its image, by running the page's WebAssembly module (the "program") in Node.
 
 import { createReadStream, readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 
+import { stampOf } from "../clips/film.js";
 import { ScriptImage } from "../clips/image.js";
 import { NAMES } from "../element/built.js";
 import { readScript } from "../element/script-file.js";
-import { STDIO_PATH } from "./command-line.js";
+import { STDIO_PATH, formatOf } from "./command-line.js";
 import { packaged, unreadable } from "./files.js";
+import { drawGIF, drawPNG } from "./pixels.js";
 import { FAILED, Refusal, TOO_LARGE } from "./refusal.js";
 import { words } from "./words.js";
 
@@ -17,9 +19,20 @@ let program;
 const languages = new Set();
 
 /**
+ * A file that is planned. Pixels take long to draw, so a GIF or a PNG is drawn only when `content` is called.
+ * @typedef {object} Drawing
+ * @property {"svg" | "png" | "gif"} format
+ * @property {(old: Buffer) => boolean} matches Whether an existing file shows the same.
+ * @property {() => Promise<string | Uint8Array>} content
+ * @property {{ svg: string, alternative: string }} [poster] If the file is an SVG image of one step.
+ */
+
+/**
  * @param {string} file
- * @param {string} output Where the caller will write the image. Here, it only decides the default theme and language.
+ * @param {string | undefined} output The file's name, which decides the format and the default theme and language.
+ *   Without a name, the script decides.
  * @param {import("./command-line.js").Flags} flags
+ * @returns {Promise<Drawing>}
  */
 export async function draw(file, output, flags) {
   const name = file === STDIO_PATH ? words("standard_input") : file;
@@ -30,20 +43,61 @@ export async function draw(file, output, flags) {
     throw unreadable(name, reason, reason instanceof RangeError ? TOO_LARGE : FAILED);
   });
 
-  // By default, a `.raft.svg` has its site's theme and its script's language. Any other image is light and in English.
-  const isFigure = /\.raft\.svg$/i.test(output);
-  const { theme = isFigure ? "auto" : "light", lang = isFigure ? languageOf(script) : "en" } = flags;
-  const image = new ScriptImage(await programWithTexts(lang), script, { theme, lang }, words);
+  // By default, an SVG image that is not a `.raft.svg` is light and in English. Pixels cannot follow a site's theme.
+  const named = output === undefined ? undefined : formatOf(output);
+  const isPlainSvg = output !== undefined && named !== "png" && named !== "gif" && !/\.raft\.svg$/i.test(output);
+  const { theme = isPlainSvg ? "light" : "auto", lang = isPlainSvg ? "en" : languageOf(script) } = flags;
+  const appearance = { theme: named === "png" && theme === "auto" ? "light" : theme, lang };
+  const image = new ScriptImage(await programWithTexts(lang), script, appearance, words);
   try {
     const { failure, note } = image.play();
     if (note) console.error(`${name}: ${note}`);
     if (failure) throw new Error(failure);
-    return image.draw(flags);
+
+    const isStill = flags.strip || flags.step !== undefined;
+    const format = named ?? (image.asksForClip && !isStill ? "gif" : "svg");
+    if (format !== "gif") return await stillDrawing(image.draw(flags), format);
+    if (image.outline.show === "sequence") console.error(`${name}: ${words("clip_of_sequence")}`);
+    return await clipDrawing(image.film(), name);
   } catch (reason) {
     throw new Refusal(`${name}: ${/** @type {Error} */ (reason).message}`, image.exceedsLimit ? TOO_LARGE : FAILED);
   } finally {
     image.free();
   }
+}
+
+/** @type {(drawn: ReturnType<ScriptImage["draw"]>, format: "svg" | "png") => Promise<Drawing>} */
+async function stillDrawing({ svg, picture, alternative, step }, format) {
+  if (format === "png") {
+    const stamp = await stampOf([picture]);
+    return { format, matches: (old) => old.includes(stamp), content: () => drawPNG(picture, stamp) };
+  }
+  return {
+    format,
+    // Ignore the final newline, which Git may have converted.
+    matches: (old) => old.toString().trimEnd() === svg.trimEnd(),
+    content: async () => svg,
+    poster: step === "strip" ? undefined : { svg, alternative },
+  };
+}
+
+/** @type {(film: import("../clips/film.js").Film, name: string) => Promise<Drawing>} */
+async function clipDrawing(film, name) {
+  const comment = await film.stamp();
+  /** @param {string} text */
+  const showStatus = (text) => {
+    if (!process.stderr.isTTY) return;
+    process.stderr.cursorTo(0);
+    // A line that wraps could not be overwritten.
+    process.stderr.write(text.slice(0, process.stderr.columns / 2 || undefined));
+    process.stderr.clearLine(1);
+  };
+  const onProgress = (/** @type {number} */ share) => showStatus(words("drawing", Math.floor(100 * share), name));
+  return {
+    format: "gif",
+    matches: (old) => old.includes(comment),
+    content: () => drawGIF(film, { comment, onProgress }).finally(() => showStatus("")),
+  };
 }
 
 /**

@@ -46,13 +46,25 @@ function warnOfLostScript(image) {
 /** @type {(file: string, flags: Flags) => Promise<void>} */
 async function renderOne(file, flags) {
   const { output = STDIO_PATH } = flags;
-  const { svg, alternative, step } = await draw(file, output, flags);
+  const drawing = await draw(file, output, flags);
   if (output === STDIO_PATH) {
-    process.stdout.write(svg);
-    return;
+    if (drawing.format === "gif" && process.stdout.isTTY) throw wrongUsage(words("gif_on_terminal"));
+    process.stdout.write(await drawing.content());
+  } else if (drawing.format === "svg") {
+    replaceFile(output, await drawing.content());
+    if (drawing.poster) console.log(posterTag(basename(output), drawing.poster.svg, drawing.poster.alternative));
+  } else if (isCurrent(output, drawing)) {
+    console.log(words("unchanged", file));
+  } else {
+    replaceFile(output, await drawing.content());
+    console.log(words("written", output));
   }
-  replaceFile(output, svg);
-  if (step !== "strip") console.log(posterTag(basename(output), svg, alternative));
+}
+
+/** @type {(output: string, drawing: import("./draw.js").Drawing) => boolean} */
+function isCurrent(output, drawing) {
+  const old = contentOf(output);
+  return old !== undefined && drawing.matches(old);
 }
 
 /** @type {(path: string, scripts: string[], flags: Flags) => Promise<void>} */
@@ -71,17 +83,16 @@ async function updateAll(path, scripts, flags) {
  * @type {(script: string, flags: Flags) => Promise<Outcome>}
  */
 async function updateImage(script, flags) {
-  const { output = `${script}.svg` } = flags;
   try {
-    const { svg } = await draw(script, output, flags);
-    const old = contentOf(output)?.toString();
-    // Rewriting an unchanged image would make the site rebuild. Ignore the final newline, which Git may have converted.
-    if (old?.trimEnd() === svg.trimEnd()) return "current";
+    const drawing = await draw(script, flags.output, flags);
+    const { output = `${script}.${drawing.format}` } = flags;
+    // Rewriting an unchanged image would make the site rebuild.
+    if (isCurrent(output, drawing)) return "current";
     if (flags.check) {
-      report(new Refusal(words(old === undefined ? "missing" : "stale", output)));
+      report(new Refusal(words(statusOf(output) ? "stale" : "missing", output)));
       return "stale";
     }
-    replaceFile(output, svg);
+    replaceFile(output, await drawing.content());
     console.log(words("written", output));
     return "written";
   } catch (reason) {

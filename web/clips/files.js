@@ -1,6 +1,6 @@
 // Creates the files for the element's `toGIF` and `toStrip` methods, which the dialog uses too.
 
-import { pngOf } from "../element/raster.js";
+import { imageOf, pngOf } from "../element/raster.js";
 import { encode } from "./gif.js";
 import { checked } from "./options.js";
 
@@ -9,13 +9,39 @@ import { checked } from "./options.js";
 /**
  * @param {Clip} clip
  * @param {unknown} options
- * @param {Parameters<typeof encode>[2]} [job]
+ * @param {import("./gif.js").Job} [job]
  */
 export function toGIF(clip, options, job) {
   const valid = checked("toGIF", options);
-  const plan = inRange(() => clip.plan(valid));
-  return encode(clip, plan, job);
+  const [width, height, delays] = inRange(() => clip.plan(valid));
+  return drawGIF({ width, height, delays, frame: (nth) => clip.frame(nth) }, job);
 }
+
+/**
+ * @param {Pick<import("./film.js").Film, "width" | "height" | "delays" | "frame">} film
+ * @param {import("./gif.js").Job} [job]
+ */
+export async function drawGIF(film, job) {
+  const { width, height } = film;
+  const canvas = Object.assign(document.createElement("canvas"), { width, height });
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
+  const pixelsOf = async (/** @type {number} */ frame) => {
+    // Yield explicitly, because an image can load without giving the browser a chance to handle input.
+    await nextTask();
+    job?.signal?.throwIfAborted();
+    context.drawImage(await imageOf(film.frame(frame)), 0, 0, width, height);
+    return new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
+  };
+  return new Blob([await encode(film, pixelsOf, job)], { type: "image/gif" });
+}
+
+/** Yields to the event loop. It uses a message, because a timer would be delayed in a hidden tab. */
+const nextTask = () =>
+  new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => resolve(port1.close());
+    port2.postMessage(null);
+  });
 
 /**
  * @param {Clip} clip

@@ -1,9 +1,8 @@
-// Encodes a clip, a series of SVG frames, as an animated GIF. All frames share one palette, so that no color flickers,
+// Encodes a clip's frames as an animated GIF, in a browser or in Node.
+// All frames share one palette, so that no color flickers,
 // and each frame holds only the pixels that have changed.
 
 import { GIFEncoder, nearestColorIndex, quantize } from "gifenc/dist/gifenc.esm.js";
-
-import { imageOf } from "../element/raster.js";
 
 // The palette's last entry means "same as in the previous frame".
 const UNCHANGED = 255;
@@ -17,22 +16,25 @@ const EXACT_COLORS = 40;
 const TOLERANCE = 8;
 
 /**
- * @param {import("../element/web.js").Clip} clip
- * @param {ReturnType<import("../element/web.js").Clip["plan"]>} plan The size and frame delays from `clip.plan`.
- * @param {{ signal?: AbortSignal, onProgress?: (share: number) => void }} [job]
+ * @typedef {object} Job
+ * @property {AbortSignal} [signal]
+ * @property {(share: number) => void} [onProgress]
+ * @property {string} [comment] Up to 255 ASCII characters to store in the file.
  */
-export async function encode(clip, [width, height, delays], { signal, onProgress } = {}) {
-  const canvas = Object.assign(document.createElement("canvas"), { width, height });
-  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
+
+/**
+ * @param {{ width: number, height: number, delays: number[] }} plan
+ * @param {(frame: number) => Promise<Uint32Array<ArrayBuffer>>} pixelsOf Draws a frame as RGBA.
+ * @param {Job} [job]
+ */
+export async function encode({ width, height, delays }, pixelsOf, { signal, onProgress, comment } = {}) {
   const samples = sampleFrames(delays);
   let drawn = 0;
   const renderFrame = async (/** @type {number} */ frame) => {
-    // Yield explicitly, because an image can load without giving the browser a chance to handle input.
-    await nextTask();
     signal?.throwIfAborted();
-    context.drawImage(await imageOf(clip.frame(frame)), 0, 0, width, height);
+    const pixels = await pixelsOf(frame);
     onProgress?.(++drawn / (samples.length + delays.length));
-    return new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
+    return pixels;
   };
 
   /** @type {Map<number, number>} */
@@ -51,8 +53,15 @@ export async function encode(clip, [width, height, delays], { signal, onProgress
   }
 
   signal?.throwIfAborted();
+  if (comment) gif.stream.writeBytes(commentBlock(comment));
   gif.finish();
-  return new Blob([gif.bytes()], { type: "image/gif" });
+  return gif.bytes();
+}
+
+/** @param {string} comment */
+function commentBlock(comment) {
+  const [EXTENSION, COMMENT, END] = [0x21, 0xfe, 0];
+  return [EXTENSION, COMMENT, comment.length, ...new TextEncoder().encode(comment), END];
 }
 
 /**
@@ -84,14 +93,6 @@ function createFrameDiffer(palette, pixelCount) {
     return changes;
   };
 }
-
-/** Yields to the event loop. It uses a message, because a timer would be delayed in a hidden tab. */
-const nextTask = () =>
-  new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => resolve(port1.close());
-    port2.postMessage(null);
-  });
 
 /**
  * The indexes of the frames that the palette is made from, in order.

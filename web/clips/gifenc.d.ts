@@ -11,6 +11,7 @@ declare module "gifenc/dist/gifenc.esm.js" {
   }
   export function GIFEncoder(): {
     writeFrame(indexes: Uint8Array, width: number, height: number, options: FrameOptions): void;
+    stream: { writeBytes(bytes: number[]): void };
     finish(): void;
     bytes(): Uint8Array<ArrayBuffer>;
   };

@@ -1,9 +1,10 @@
 // Draws a `.raft` script as an SVG image, and embeds the script in that image so that a page can play it later. The
-// image shows either one step of the script or a "strip" of numbered stills. `raft-playground render` and the Share
-// dialog both use this module, so they produce the same file.
+// image shows either one step of the script or a "strip" of numbered stills. The script can also be filmed as a "clip".
+// `raft-playground render`, the editor and the Share dialog all use this module, so they produce the same files.
 
 import { withSource } from "../element/image-file.js";
 import { parseScenarioFile } from "../element/scenario.js";
+import { Film } from "./film.js";
 
 /**
  * What to draw instead of what the script asks for.
@@ -18,7 +19,7 @@ import { parseScenarioFile } from "../element/scenario.js";
  * @property {number} [line] its line number, if it is in the script
  */
 
-/** Call `play`, then `draw`, and finally `free`. Error messages are meant for the script's author. */
+/** Call `play` or `takeDraft`, then `draw` or `film`, and finally `free`. Error messages are meant for the script's author. */
 export class ScriptImage {
   #figure;
   #script;
@@ -52,6 +53,14 @@ export class ScriptImage {
     return { failure: this.#figure.play(this.#script), note: this.#figure.note() };
   }
 
+  /**
+   * Takes the script from the editor's playground, and plays it only if that has not just done so.
+   * @param {import("../element/web.js").Playground} playground
+   */
+  takeDraft(playground) {
+    if (!playground.lendDraft(this.#script, this.#figure)) this.play();
+  }
+
   get exceedsLimit() {
     return this.#figure.exceedsLimit();
   }
@@ -61,8 +70,32 @@ export class ScriptImage {
     return this.#figure.outline();
   }
 
+  get asksForClip() {
+    return this.outline.asked?.value === "clip";
+  }
+
+  /** What the script's image shows, as an `image:` line would say it, whether or not the script has one. */
+  get subject() {
+    const { step } = this.#resolveRequest({});
+    return this.outline.asked?.value ?? (step === "strip" ? "strip" : `step ${step}`);
+  }
+
+  /** The frames of the whole story. Throws if it is too long for a clip. */
+  film() {
+    this.#figure.open(String(this.outline.steps));
+    const clip = this.#figure.story();
+    try {
+      return new Film(clip);
+    } catch (reason) {
+      if (reason instanceof WebAssembly.RuntimeError) throw reason;
+      throw new Error(this.#words("long_clip", this.outline.secondsMax), { cause: reason });
+    } finally {
+      clip.free();
+    }
+  }
+
   /**
-   * Returns the SVG file's text, its alt text (`alternative`), and the step that it shows.
+   * Returns the SVG file's text, the `picture` without the script, the alt text and the step that it shows.
    * @param {Choice} choice
    */
   draw(choice = {}) {
@@ -90,7 +123,7 @@ export class ScriptImage {
       step: step === "strip" && show === "sequence" ? steps : step,
       lang: this.#lang,
     };
-    return { svg: withSource(svg, source, this.#figure.narrowHeight()), alternative, step: source.step };
+    return { svg: withSource(svg, source, this.#figure.narrowHeight()), picture: svg, alternative, step: source.step };
   }
 
   free() {
@@ -99,7 +132,7 @@ export class ScriptImage {
 
   /**
    * Decides which step to draw: `choice` overrides the script's `image:` line, which overrides the step saved in its
-   * first line.
+   * first line. A script that asks for a clip has the same still image as one that asks for nothing.
    * @param {Choice} choice
    * @returns {ImageRequest}
    */
@@ -107,9 +140,9 @@ export class ScriptImage {
     const { asked, show } = this.outline;
     if (strip) return { step: "strip", source: "--strip" };
     if (step !== undefined) return { step: Number(step), source: `--step ${step}` };
-    if (asked) {
-      const value = asked.step === null ? "strip" : `step ${asked.step}`;
-      return { step: asked.step ?? "strip", source: `image: ${value}`, line: asked.line };
+    if (asked && !this.asksForClip) {
+      const { value, line } = asked;
+      return { step: value === "strip" ? value : Number(value.replace("step ", "")), source: `image: ${value}`, line };
     }
     const saved = show === "sequence" ? "strip" : parseScenarioFile(this.#script).step;
     const [firstLine] = this.#script.split("\n", 1);

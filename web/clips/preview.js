@@ -4,6 +4,8 @@
 import { imageOf } from "../element/raster.js";
 import { html } from "../experiments/dom.js";
 
+/** @typedef {{ frame(nth: number): string }} Frames */
+
 // Canvas pixels per CSS pixel.
 const PIXEL_RATIO_MAX = 2;
 
@@ -28,7 +30,7 @@ export class Preview {
   }
 
   /**
-   * @param {import("../element/web.js").Clip} clip
+   * @param {Frames} clip
    * @param {number[]} delays How long each frame is shown, in milliseconds, from the latest call of `clip.plan`.
    */
   play(clip, delays) {
@@ -42,7 +44,7 @@ export class Preview {
     return this.#currentJob.signal;
   }
 
-  /** @type {(clip: import("../element/web.js").Clip, delays: number[], signal: AbortSignal) => Promise<void>} */
+  /** @type {(clip: Frames, delays: number[], signal: AbortSignal) => Promise<void>} */
   async #loop(clip, delays, signal) {
     let frame = 0;
     let dueAt = performance.now();

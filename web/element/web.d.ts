@@ -60,6 +60,8 @@ export class Figure {
   seek(time: string): void;
   poster(): [svg: string, alternative: string];
   strip(): [svg: string, alternative: string];
+  /** The whole story, for an animation. The caller frees it. */
+  story(): Clip;
   narrowHeight(): number;
   sheet(): Element | undefined;
   free(): void;
@@ -69,9 +71,13 @@ export interface Outline {
   steps: number;
   /** The most steps that a strip can have. */
   stillsMax: number;
+  /** How long a clip can last. */
+  secondsMax: number;
   show: "ring" | "ring logs" | "logs" | "sequence";
-  /** The script's `image:` line. Without a step, it asks for a strip. */
-  asked: { line: number; step: number | null } | null;
+  /** The rest of the `show:` line, such as `time`. */
+  otherParts: string;
+  /** The script's `image:` line. Its value is `step 2`, `strip` or `clip`. */
+  asked: { line: number; value: string } | null;
 }
 
 /** A scenario with this line in its header, instead of any other with the same heading. */
@@ -85,6 +91,8 @@ export class Playground {
     renderer: import("./canvas-renderer.js").CanvasRenderer,
     notify: (...notice: Notice) => void,
   ): void;
+  /** Loads the editor's draft into a figure, if this text was played last. Returns whether it was. */
+  lendDraft(text: string, figure: Figure): boolean;
   /** Frees everything but the mount point. */
   stop(): void;
   play(): void;

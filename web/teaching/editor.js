@@ -95,7 +95,7 @@ export class Editor {
     this.#page = page;
     adoptSheet(container, css);
     this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (container.getRootNode()) });
-    this.#figurePane = new FigurePane(page.web, (heading, value) => {
+    this.#figurePane = new FigurePane(page, (heading, value) => {
       const { doc } = this.#view.state;
       const insert = page.web.withHeading(doc.toString(), heading, value);
       this.#view.dispatch({ changes: { from: 0, to: doc.length, insert } });
@@ -182,6 +182,7 @@ export class Editor {
     // Like `render`, the editor saves no image of a script that fails.
     const details = { title: this.#titleOf(draft), lang: this.#lang, canSave: outcome.remarks.length === 0 };
     if (showsFigure) this.#figurePane.show(draft.playable, details);
+    else this.#figurePane.markOutdated();
   }
 
   /**
@@ -359,6 +360,7 @@ export class Editor {
 
   #close() {
     clearTimeout(this.#typingTimer);
+    this.#figurePane.markOutdated();
     this.#draft = undefined;
     setOpenDraft(this.#page.storageKey, undefined);
     /** @type {HTMLElement | null} */ (this.#container.closest(".playground"))?.focus();

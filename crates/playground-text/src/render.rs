@@ -5,17 +5,17 @@ crate::texts! {
 
     // The help.
     usage = "Usage:", "用法：";
-    about_folder = "draw NAME.raft.svg beside every NAME.raft under a folder", "为目录下的每个 NAME.raft 在旁边生成 NAME.raft.svg";
+    about_folder = "draw NAME.raft.svg, or .gif, beside every NAME.raft under a folder", "为目录下的每个 NAME.raft 在旁边生成 NAME.raft.svg 或 .gif";
     about_file = "draw one script to standard output; “-” reads standard input", "画一个脚本，写到标准输出；“-”表示从标准输入读取";
     about_copy = "put the files that bring images to life into a site’s folder", "把让图片动起来所需的文件放进网站的目录";
     options = "Options of render:", "render 的选项：";
     check = "write nothing, and fail if an image is out of date", "不写文件；有图片过期就报错";
     watch = "draw again whenever a script is saved", "每次保存脚本后重画";
-    output = "the file to write for one script", "只画一个脚本时，要写入的文件";
+    output = "the .svg, .png or animated .gif to write for one script", "只画一个脚本时，要写入的 .svg、.png 或 .gif 动图";
     step = "the caption to draw, instead of the script’s choice", "要画第几条解说，优先于脚本里的设置";
     strip = "draw all captions as a strip", "把所有解说画成分步图";
     theme = "the default is auto for NAME.raft.svg, and otherwise light", "NAME.raft.svg 默认为 auto，其他默认为 light";
-    lang = "the default is the script’s language for NAME.raft.svg, and otherwise en", "NAME.raft.svg 默认用脚本的语言，其他默认为 en";
+    lang = "the default is the script’s language, but en for an SVG not named NAME.raft.svg", "默认用脚本的语言；文件名不是 NAME.raft.svg 的 SVG 默认为 en";
 
     // A wrong command line.
     see_help = "See “raft-playground render --help”.", "用法见“raft-playground render --help”。";
@@ -26,7 +26,8 @@ crate::texts! {
     takes_no_value(flag: &str) = "{flag} takes no value.", "{flag} 不带值。";
     bad_value(flag: &str, given: &str, known: &str) = "{flag} must be one of {known}, not “{given}”.", "{flag} 只能是 {known} 之一，不能是“{given}”。";
     conflict(one: &str, other: &str) = "{one} and {other} cannot be combined.", "{one} 和 {other} 不能同时使用。";
-    not_svg(name: &str) = "The picture is an SVG image, but the name “{name}” has another extension.", "图片是 SVG 格式，与“{name}”的扩展名不符。";
+    bad_extension(name: &str) = "The name “{name}” must end in .svg, .png or .gif.", "文件名“{name}”的扩展名只能是 .svg、.png 或 .gif。";
+    gif_on_terminal = "The script asks for a clip, which a terminal cannot show. Add “-o FILE.gif”.", "脚本要求生成动图，终端无法显示。请加上“-o 文件名.gif”。";
     output_of_folder(folder: &str) = "{folder} is a folder, so each image goes beside its script. Leave out -o.", "{folder} 是目录，图片会放在各自的脚本旁边，请去掉 -o。";
     step_of_folder(folder: &str, flag: &str) = "{folder} is a folder, so {flag} does not apply. Put “image: step 2” or “image: strip” in a script’s header.",
         "{folder} 是目录，不能用 {flag}。请在脚本的文件头写“image: step 2”或“image: strip”。";
@@ -36,6 +37,14 @@ crate::texts! {
     no_such_step(asked: &str, steps) = "“{asked}” cannot be drawn, because the script has {steps} {steps|step|steps}.", "无法按“{asked}”来画：脚本共有 {steps} 步。";
     long_strip(asked: &str, max) = "“{asked}” cannot be drawn, because a strip has at most {max} steps. Give the script between 1 and {max} captions, or draw one step.",
         "无法按“{asked}”来画：分步图最多 {max} 步。请给脚本写 1 到 {max} 条解说，或只画一步。";
+    long_clip(max) = "The story is too long for a clip, which lasts at most {max} seconds. Divide the script, or shorten its captions.",
+        "故事太长，动图最长 {max} 秒。请把脚本拆开，或缩短解说。";
+    clip_of_sequence = "Warning: a sequence diagram cannot be animated, so the clip shows the ring.", "警告：时序图无法做成动图，改为画环形图。";
+    drawing(percent, name: &str) = "Drawing {percent}%: {name}", "正在绘制 {percent}%：{name}";
+    no_sharp = "A GIF or a PNG needs the package sharp. Install it with “npm install --save-dev sharp”.", "生成 GIF 或 PNG 需要 sharp 包，请运行“npm install --save-dev sharp”安装。";
+    broken_sharp(why: &str) = "The package sharp is installed, but cannot be loaded: {why}", "sharp 包已安装，但无法加载：{why}";
+    no_font = "No font is installed for the text. On Debian or Ubuntu, run “apt install fontconfig fonts-noto-core”.", "系统里没有可用的字体。在 Debian 或 Ubuntu 上，请运行“apt install fontconfig fonts-noto-core”。";
+    no_chinese_font = "No font is installed for Chinese text. On Debian or Ubuntu, run “apt install fontconfig fonts-noto-cjk”.", "系统里没有中文字体。在 Debian 或 Ubuntu 上，请运行“apt install fontconfig fonts-noto-cjk”。";
     in_line(line, why: &str) = "line {line}: {why}", "第 {line} 行：{why}";
     no_scripts(folder: &str) = "There are no .raft files under {folder}.", "{folder} 下没有 .raft 文件。";
     written(name: &str) = "Wrote {name}", "已写入 {name}";

@@ -65,6 +65,11 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "check",
     "NAME",
     "svg",
+    "gif",
+    "png",
+    "sharp",
+    "Debian",
+    "Ubuntu",
     "js",
     "CORS",
     // Values of URL options.

@@ -1,5 +1,5 @@
 //! `cargo xtask screenshots`: takes pictures of the page, for people to look at, and makes the README's clip, the
-//! manual's screenshots and the link previews.
+//! manual's figures and screenshots and the link previews.
 
 use crate::browser;
 use crate::flags::Flags;

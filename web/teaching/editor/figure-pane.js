@@ -5,93 +5,160 @@ import clipTexts from "texts:clip";
 import editorTexts from "texts:editor";
 import renderTexts from "texts:render";
 
+import { drawGIF } from "../../clips/files.js";
 import { viewsOf } from "../../clips/form.js";
 import { ScriptImage } from "../../clips/image.js";
 import { markdown } from "../../clips/markdown.js";
+import { Preview } from "../../clips/preview.js";
 import { download } from "../../element/download.js";
 import { imageOf } from "../../element/raster.js";
 import { fileTag, wordsOf } from "../../element/words.js";
 import { button, html } from "../../experiments/dom.js";
 
+/** @typedef {{ title: string, lang: string, canSave: boolean }} Details */
+
 export class FigurePane {
   element = html("div", { class: "figure-pane" });
-  #web;
+  #page;
   #tools = html("div", { class: "tools" });
   #sheet = html("div", { class: "image scroller", tabindex: "0" });
   #picture = html("select");
   #step = html("select");
-  #save = button("primary", "", () => download(this.#file.svg, "image/svg+xml", this.#file.name));
-  #file = { name: "", svg: "" };
+  #saveImage = button("primary", "", () => download(this.#file.svg, "image/svg+xml", `${this.#file.name}.svg`));
+  #saveClip = button("", "", () => this.#downloadClip());
+  #animation = new Preview((reason) => this.#showError(reason));
+  /** What the pane shows. `name` lacks the last extension. */
+  #file = { name: "", svg: "", script: "", lang: "en" };
+  /** The parts in the `show:` line that are not pictures. */
+  #otherParts = "";
+  #hasImageLine = false;
+  #canSave = false;
+  #isSavingClip = false;
 
   /**
-   * @param {typeof import("../../element/web.js")} web
+   * @param {Pick<import("../editor.js").Page, "web" | "playground">} page
    * @param {(heading: "show" | "image", value: string) => void} setHeading Changes a line in the script's header.
    */
-  constructor(web, setHeading) {
-    this.#web = web;
+  constructor(page, setHeading) {
+    this.#page = page;
     this.#picture.addEventListener("change", () => {
-      const [picture, step] = [this.#picture.value, this.#step.value];
-      setHeading("show", picture);
+      setHeading("show", `${this.#picture.value} ${this.#otherParts}`.trim());
       // The default depends on the picture, so keep what the other menu says.
-      setHeading("image", step);
+      if (!this.#hasImageLine) setHeading("image", this.#step.value);
     });
     this.#step.addEventListener("change", () => setHeading("image", this.#step.value));
-    this.#tools.append(this.#picture, this.#step, this.#save);
+    this.#tools.append(this.#picture, this.#step, this.#saveImage, this.#saveClip);
     this.element.append(this.#tools, this.#sheet);
   }
 
-  /** Keeps the last image in view, but not for saving, because the script has changed. */
+  /** Keeps the last image in view, but not for saving, because the script has changed or the pane is hidden. */
   markOutdated() {
-    this.#save.disabled = true;
+    this.#animation.stop();
+    this.#allowSaving(false);
   }
 
   /**
    * @param {string} script It must be playable.
-   * @param {{ title: string, lang: string, canSave: boolean }} details
+   * @param {Details} details
    */
   async show(script, { title, lang, canSave }) {
-    const image = new ScriptImage(
-      this.#web,
-      script,
-      { theme: "auto", lang: fileTag(lang) },
-      wordsOf(lang, renderTexts),
-    );
-    try {
-      image.play();
-      this.#updateTools(image.outline, lang);
-      const { svg, alternative } = image.draw();
-      const file = {
-        name: `${
-          title
-            .toLowerCase()
-            .match(/[\p{L}\p{N}]+/gu)
-            ?.join("-") ?? "figure"
-        }.raft.svg`,
-        svg,
-      };
-      this.#file = file;
-      this.#save.disabled = !canSave;
+    // The playground is still reporting that it has played the script, and can lend it only afterwards.
+    await Promise.resolve();
+    const name = title
+      .toLowerCase()
+      .match(/[\p{L}\p{N}]+/gu)
+      ?.join("-");
+    const file = { name: `${name ?? "figure"}.raft`, svg: "", script, lang };
+    this.#file = file;
+    this.markOutdated();
 
-      const preview = Object.assign(await imageOf(svg), { alt: alternative });
-      const usage = html("p", {}, wordsOf(lang, editorTexts)("use_image"));
-      if (file === this.#file)
-        this.#sheet.replaceChildren(preview, usage, html("code", {}, markdown(title, file.name, "")));
+    const image = this.#imageOfFile();
+    try {
+      image.takeDraft(this.#page.playground);
+      this.#updateTools(image, lang);
+      const { svg, alternative } = image.draw();
+      file.svg = svg;
+      this.#allowSaving(canSave);
+
+      const isClip = image.asksForClip;
+      const preview = isClip
+        ? this.#animate(image.film(), title)
+        : Object.assign(await imageOf(svg), { alt: alternative });
+      const usage = html("p", {}, wordsOf(lang, editorTexts)(isClip ? "use_clip" : "use_image"));
+      const code = html("code", {}, markdown(title, `${file.name}.${isClip ? "gif" : "svg"}`, ""));
+      if (file === this.#file) this.#sheet.replaceChildren(preview, usage, code);
     } catch (reason) {
-      this.#sheet.replaceChildren(html("p", { role: "alert" }, /** @type {Error} */ (reason).message));
+      this.#showError(reason);
     } finally {
       image.free();
     }
   }
 
-  /** @type {(outline: import("../../element/web.js").Outline, lang: string) => void} */
-  #updateTools({ steps, show, asked }, lang) {
+  /** The caller frees the result. */
+  #imageOfFile() {
+    const { script, lang } = this.#file;
+    return new ScriptImage(this.#page.web, script, { theme: "auto", lang: fileTag(lang) }, wordsOf(lang, renderTexts));
+  }
+
+  /** @type {(film: import("../../clips/film.js").Film, title: string) => HTMLElement} */
+  #animate(film, title) {
+    const { canvas } = this.#animation;
+    canvas.ariaLabel = title;
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches)
+      this.#animation.show(film.frame(film.delays.length - 1));
+    else this.#animation.play(film, film.delays);
+    return canvas;
+  }
+
+  async #downloadClip() {
+    const { name, lang } = this.#file;
+    const words = wordsOf(lang, editorTexts);
+    const onProgress = (/** @type {number} */ share) => {
+      this.#saveClip.textContent = words("saving_clip", Math.floor(100 * share));
+    };
+    const image = this.#imageOfFile();
+    this.#isSavingClip = this.#saveClip.disabled = true;
+    try {
+      image.takeDraft(this.#page.playground);
+      const film = image.film();
+      download(await drawGIF(film, { comment: await film.stamp(), onProgress }), "image/gif", `${name}.gif`);
+    } catch (reason) {
+      this.#showError(reason);
+    } finally {
+      image.free();
+      this.#isSavingClip = false;
+      this.#saveClip.textContent = words("save_clip");
+      this.#allowSaving(this.#canSave);
+    }
+  }
+
+  /** @param {boolean} canSave */
+  #allowSaving(canSave) {
+    this.#canSave = canSave;
+    this.#saveImage.disabled = !canSave;
+    this.#saveClip.disabled = !canSave || this.#isSavingClip;
+  }
+
+  /** @param {unknown} reason */
+  #showError(reason) {
+    this.#sheet.replaceChildren(html("p", { role: "alert" }, /** @type {Error} */ (reason).message));
+  }
+
+  /** @type {(image: ScriptImage, lang: string) => void} */
+  #updateTools({ outline, subject }, lang) {
     const words = wordsOf(lang, clipTexts);
-    const single = Array.from({ length: steps }, (_, nth) => [`step ${nth + 1}`, words("one_step", nth + 1)]);
-    const all = ["strip", wordsOf(lang, editorTexts)("all_steps")];
-    const showsAll = asked ? asked.step === null : show === "sequence";
-    fillMenu(this.#picture, words("show"), viewsOf("figure", words), show);
-    fillMenu(this.#step, words("steps"), [...single, all], showsAll ? "strip" : `step ${asked?.step ?? 1}`);
-    this.#save.textContent = words("save_image");
+    const editorWords = wordsOf(lang, editorTexts);
+    const single = Array.from({ length: outline.steps }, (_, nth) => [`step ${nth + 1}`, words("one_step", nth + 1)]);
+    const subjects = [...single, ["strip", editorWords("all_steps")], ["clip", editorWords("as_clip")]];
+    // The script may ask for a caption that has been deleted. The pane says so, and the author chooses another.
+    if (!subjects.some(([value]) => value === subject)) subjects.unshift([subject, subject]);
+
+    fillMenu(this.#picture, words("show"), viewsOf("figure", words), outline.show);
+    fillMenu(this.#step, words("steps"), subjects, subject);
+    this.#otherParts = outline.otherParts;
+    this.#hasImageLine = outline.asked !== null;
+    this.#saveImage.textContent = words("save_image");
+    this.#saveClip.textContent = editorWords("save_clip");
   }
 }
 

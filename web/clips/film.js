@@ -1,0 +1,33 @@
+// A script's whole story as SVG frames, and the stamp that says which frames a file was drawn from.
+
+export class Film {
+  /** @param {import("../element/web.js").Clip} clip */
+  constructor(clip) {
+    const [width, height, delays] = clip.plan({});
+    this.width = width;
+    this.height = height;
+    this.delays = delays;
+    this.frames = delays.map((_, nth) => clip.frame(nth));
+  }
+
+  /** @param {number} nth */
+  frame(nth) {
+    return this.frames[nth];
+  }
+
+  stamp() {
+    return stampOf([this.delays.join(), ...this.frames]);
+  }
+}
+
+/**
+ * A line of text to store in a GIF or a PNG. Pixels depend on the machine's fonts, so files are compared by this line.
+ * It is empty on a page that is not served securely, where browsers don't offer the hash function.
+ * @param {string[]} sources What the file is drawn from.
+ */
+export async function stampOf(sources) {
+  if (!crypto.subtle) return "";
+  const hash = await crypto.subtle.digest("SHA-256", await new Blob(sources).arrayBuffer());
+  const digits = Array.from(new Uint8Array(hash), (byte) => byte.toString(16).padStart(2, "0"));
+  return `raft-playground frames ${digits.join("")}`;
+}
