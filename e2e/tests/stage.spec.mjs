@@ -44,7 +44,7 @@ test("on a phone, all choices of a question are in view", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const playground = await Playground.open(page, "index.html#example=leader-crashes-with-the-only-copy");
   await playground.hurry();
-  const choices = playground.host.locator(".choices button");
+  const choices = playground.host.locator(".choices button:visible");
   await expect(choices).toHaveCount(3);
   for (const choice of await choices.all()) await expect(choice).toBeInViewport({ ratio: 1 });
 });

@@ -7,6 +7,11 @@ import { copy } from "./copy.js";
 import { Refusal, report } from "./refusal.js";
 import { render } from "./render.js";
 
+// A reader such as `head` may close the pipe early.
+process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
+  if (error.code !== "EPIPE") throw error;
+});
+
 try {
   const { command, path, flags } = parseCommandLine();
   if (flags.help) console.log(help());

@@ -15,6 +15,9 @@ pub struct Cast {
     pub loses_majority: bool,
     /// Whether some state machine has a value at some stop.
     pub has_values: bool,
+    /// The indexes that hold a no-op at one time or on one server, and something else at another. A ring that hides
+    /// no-ops keeps these columns, so that no entry seems to vanish or to conflict with nothing.
+    pub mixed_indexes: Vec<u64>,
     /// Whether a caption names or points at an index.
     pub names_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.

@@ -10,8 +10,8 @@ use playground_text::trace;
 use crate::example::OpenExample;
 use crate::sequence_options::PictureKind;
 use crate::{
-    Cargo, Copies, DiskState, EffectKind, EntryView, Layer, Layers, MessageView, NO_OP_LABEL, Outlook, Role, Scene,
-    ServerView,
+    Cargo, Copies, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL, Outlook,
+    Role, Scene, ServerView,
 };
 
 impl Layers {
@@ -122,6 +122,14 @@ impl Scene {
             .and_then(|look| look.omissions);
         own.unwrap_or(self.presentation().omissions).no_ops
     }
+
+    /// Whether the ring has no column for this index, because only hidden no-ops are ever there.
+    pub fn hides_index(&self, index: u64) -> bool {
+        let mut reaching = self.activity.tails.iter().filter(|tail| tail.last_index >= index);
+        self.hides_no_ops()
+            && self.cast().is_none_or(|cast| !cast.mixed_indexes.contains(&index))
+            && reaching.all(|tail| tail.get(index).is_some_and(EntryView::is_no_op))
+    }
 }
 
 impl EntryView {
@@ -140,12 +148,19 @@ impl EntryView {
     }
 }
 
+/// A message that carries or confirms a hidden no-op looks like a heartbeat or its reply.
 fn visible_message(message: &MessageView, scene: &Scene) -> MessageView {
     let mut message = message.clone();
-    if let Cargo::Entry(_, entry) | Cargo::Confirms(_, entry) = &mut message.cargo
-        && scene.hides_no_ops()
-    {
-        *entry = entry.without_no_op_label();
+    match &mut message.cargo {
+        Cargo::Entry(index, entry) if entry.is_no_op() && scene.hides_index(*index) => {
+            message.kind = MessageKind::Heartbeat;
+            message.cargo = Cargo::Nothing;
+        }
+        Cargo::Confirms(index, entry) if entry.is_no_op() && scene.hides_index(*index) => message.cargo = Cargo::NoNews,
+        Cargo::Entry(_, entry) | Cargo::Confirms(_, entry) if scene.hides_no_ops() => {
+            *entry = entry.without_no_op_label();
+        }
+        _ => {}
     }
     message
 }

@@ -52,7 +52,7 @@ struct ColumnSpan {
 
 impl Columns {
     pub(super) fn is_empty(&self) -> bool {
-        self.spans.is_empty()
+        self.spans.iter().all(Option::is_none)
     }
 
     pub(super) fn last(&self) -> u64 {
@@ -74,11 +74,6 @@ impl Columns {
             width,
             tray.height - 2.0 * GAP,
         ))
-    }
-
-    /// Whether an entry is left out although its column is shown. As in the table, only no-ops at a log's end are.
-    pub(super) fn hides_entry(&self, tail: &LogTail, index: u64) -> bool {
-        self.hides_no_ops && (index..=tail.last_index).all(|index| tail.get(index).is_some_and(EntryView::is_no_op))
     }
 
     /// The place of a run of indexes in a tray, if both of its ends are shown.
@@ -143,7 +138,7 @@ impl Picture {
         // There is one gap fewer than there are columns.
         let mut used = -GAP;
         for index in indexes_back_from(scene.activity.last_index()).filter(|&index| index <= last) {
-            if style.hides_no_ops && has_only_no_ops(scene, index) {
+            if scene.hides_index(index) {
                 widths.push(None);
                 continue;
             }
@@ -224,12 +219,6 @@ fn indexes_back_from(last: u64) -> impl Iterator<Item = u64> {
 /// The entry at an index on each server that has one.
 fn entries_at(scene: &Scene, index: u64) -> impl Iterator<Item = &EntryView> {
     scene.activity.tails.iter().filter_map(move |tail| tail.get(index))
-}
-
-/// Whether every log either has a no-op at this index, or ends before it.
-fn has_only_no_ops(scene: &Scene, index: u64) -> bool {
-    let mut reaching = scene.activity.tails.iter().filter(|tail| tail.last_index >= index);
-    reaching.all(|tail| tail.get(index).is_some_and(EntryView::is_no_op))
 }
 
 /// The room for the dots in a tray whose columns begin at index `first`.

@@ -33,7 +33,10 @@ impl Picture {
         let layers = self.layers;
         // Whether received entries are animated. `clock.is_calm` means that the reader prefers reduced motion.
         let entries_slide = scene.playing && !clock.is_calm && layers.has(Layer::Entries) && !has_heavy_workload(scene);
-        let is_shown = move |(effect, _): &(&Effect, f64)| is_visible(effect, scene, layers, entries_slide);
+        let is_shown = move |(effect, _): &(&Effect, f64)| {
+            let is_about_hidden = matches!(effect.kind, EffectKind::Committed { index } if scene.hides_index(index));
+            is_visible(effect, scene, layers, entries_slide) && !is_about_hidden
+        };
         let effects = scene.activity.effects_at(clock.now_us).filter(is_shown);
         effects.map(move |(effect, progress)| (effect, if clock.is_calm { FROZEN_PROGRESS } else { progress }))
     }

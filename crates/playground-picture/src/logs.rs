@@ -125,7 +125,7 @@ impl Picture {
             let Some(slot) = columns.slot(tray, index) else {
                 continue;
             };
-            let Some(entry) = tail.get(index).filter(|_| !columns.hides_entry(tail, index)) else {
+            let Some(entry) = tail.get(index) else {
                 marks.push(placeholder(slot));
                 continue;
             };

@@ -40,11 +40,13 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
     let mut timeline = Timeline::replay(play.recording.clone());
     let mut at_stops = BTreeSet::new();
     let mut first_steps = BTreeMap::new();
+    let mut indexes = Indexes::default();
     let mut from_step = start.step;
     for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
-        let unseen_from = sample_symbols_before(&mut timeline, from_step, stop, &mut first_steps);
+        let unseen_from = sample_symbols_before(&mut timeline, from_step, stop, &mut first_steps, &mut indexes);
 
         timeline.seek(stop.moment());
+        indexes.add(timeline.world());
         cast.loses_majority |= situation_at(&timeline).shortage.is_some();
         cast.has_values |= has_values(timeline.world());
 
@@ -59,6 +61,8 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
         at_stops.extend(symbols);
         from_step = stop.step;
     }
+
+    cast.mixed_indexes = indexes.with_no_op.intersection(&indexes.with_other).copied().collect();
 
     if is_open_ended(stops) {
         // Anything may happen, so assume values and the usual symbols. From the replay, keep only the symbols for
@@ -77,6 +81,28 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
     order.sort_unstable();
     (cast.symbol_steps, cast.symbols) = order.into_iter().unzip();
     cast
+}
+
+/// The log indexes at which each kind of entry has been seen.
+#[derive(Default)]
+struct Indexes {
+    with_no_op: BTreeSet<u64>,
+    with_other: BTreeSet<u64>,
+}
+
+impl Indexes {
+    fn add(&mut self, world: &World) {
+        for tail in tails(world) {
+            for (index, entry) in (1..=tail.last_index).rev().zip(tail.entries.iter().rev()) {
+                let seen = if entry.is_no_op() {
+                    &mut self.with_no_op
+                } else {
+                    &mut self.with_other
+                };
+                seen.insert(index);
+            }
+        }
+    }
 }
 
 /// Whether any server's state machine holds a value.
@@ -100,11 +126,13 @@ fn sample_symbols_before(
     from_step: u64,
     stop: &Stop,
     first_steps: &mut BTreeMap<Symbol, u64>,
+    indexes: &mut Indexes,
 ) -> u64 {
     let stride = 1 + (stop.step.saturating_sub(from_step) / SAMPLES) as usize;
     let mut unseen_from = from_step;
     for step in (from_step..stop.step).step_by(stride) {
         timeline.seek(Moment { step, ..stop.moment() });
+        indexes.add(timeline.world());
         let mut symbols = BTreeSet::new();
         add_symbols(timeline, &messages_between_servers(timeline), &mut symbols);
         for symbol in symbols {

@@ -12,7 +12,7 @@ use playground_model::sequence_options::{PictureKind, SequenceOptions, StopLook}
 use playground_model::table::Omissions;
 use playground_model::{Actor, Layer, Layers, PartSet, Presentation};
 use playground_text::{Text, problems};
-use raft_scenario::{Instruction, PageSetting, ParseError, Scenario, ScriptAction};
+use raft_scenario::{ImageKind, Instruction, PageSetting, ParseError, Scenario, ScriptAction};
 use raft_sim::Config;
 
 /// The unparsed lines of the header or of one caption.
@@ -28,8 +28,9 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
     let layers = parse_line(header.layers.as_ref(), parse_layers)?.or(default);
 
     // In a sequence diagram without a log table, `hide` applies only to the diagram. If the reader opens the table, it
-    // is complete.
-    let is_diagram = show.is_some_and(|show| show.has(PartSet::SEQUENCE) && !show.has(PartSet::LOGS));
+    // is complete. A clip shows the ring instead.
+    let is_clip = header.image.is_some_and(|image| image.kind == ImageKind::Clip);
+    let is_diagram = !is_clip && show.is_some_and(|show| show.has(PartSet::SEQUENCE) && !show.has(PartSet::LOGS));
     Ok(Presentation {
         names: header.names,
         // An example always has its captions and the buttons that step through them.

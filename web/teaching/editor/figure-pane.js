@@ -157,6 +157,8 @@ export class FigurePane {
     fillMenu(this.#step, words("steps"), subjects, subject);
     this.#otherParts = outline.otherParts;
     this.#hasImageLine = outline.asked !== null;
+    this.#saveImage.classList.toggle("primary", subject !== "clip");
+    this.#saveClip.classList.toggle("primary", subject === "clip");
     this.#saveImage.textContent = words("save_image");
     this.#saveClip.textContent = editorWords("save_clip");
   }

@@ -520,3 +520,14 @@ fn replacing_a_header_line_keeps_its_comment() {
     let script = with_heading("title: T\nshow: ring # for the blog\n", "show", "logs");
     assert_eq!(script, "title: T\nshow: logs # for the blog\n");
 }
+
+#[test]
+fn a_no_op_that_has_replaced_a_write_keeps_its_column() {
+    let script =
+        format!("{TWO_LEADERS}\n    heal everything\nwhen S1 removed 1 entry\nwhen S2 removed 1 entry: say: Gone.");
+    let mut clip = clip_of(&with_heading(&script, "hide", "no-ops"));
+    let shown = texts(&clip.poster(Some(1), &Look::default()));
+    let count = |text: &str| shown.iter().filter(|word| *word == text).count();
+    assert_eq!([count("1"), count("3")], [0, 5], "{shown:?}");
+    assert!(count("2") >= 5, "{shown:?}");
+}
