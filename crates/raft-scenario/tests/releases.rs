@@ -53,7 +53,8 @@ fn play_release(release: &str) -> PlayedRelease {
         let scenario = Scenario::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let play = scenario.play_as_written();
         assert_eq!(play.failures, [], "{name}");
-        if code.is_some_and(|code| code.recording != play.recording || !code.matches(play.trace_hash)) {
+        assert!(code.iter().all(|code| code.recording == play.recording), "{name}");
+        if code.is_some_and(|code| !code.matches(play.trace_hash)) {
             changed.push(name);
         }
         count += 1;
@@ -71,12 +72,21 @@ fn scenarios_of_early_releases_hold() {
     assert_eq!(play_release("4597d0d5").scenario_count, 98);
 }
 
+/// These scenarios lose a confirmed write to a leader that was elected before the write was confirmed. The releases
+/// reported that late or never, and a report is part of the history.
+const CORRECTED: [&str; 4] = [
+    "adopt-higher-term.raft",
+    "compare-term-first.raft",
+    "only-voters-count.raft",
+    "refuse-lower-term.raft",
+];
+
 #[test]
 fn scenarios_of_later_releases_keep_their_histories() {
     for release in ["dc2a0e0c", "129c5561", "f6458532", "f585d304", "b27cf527"] {
         let played = play_release(release);
         assert_eq!(played.scenario_count, 109, "{release}");
-        assert!(played.changed.is_empty(), "{release}: {:?}", played.changed);
+        assert_eq!(played.changed, CORRECTED, "{release}");
     }
 }
 

@@ -7,16 +7,16 @@
 //! `found` for each property that it finds violated. *Coverage* properties are never violated: they only record that
 //! something, such as an election, has been seen at least once.
 
+mod commits;
 mod liveness;
 
-use std::ops::Range;
-
 use raft_core::session::{ClientId, Serial};
-use raft_core::{Entry, Index, Log, NodeId, Payload, Position, Term};
+use raft_core::{Entry, Index, Log, NodeId, Payload, Term};
 
 use crate::client::{Call, Operation};
 use crate::linearizability::{CallId, Linearizability, NotLinearizable};
 use crate::{Config, EventId, Fact, Property, PropertyKind, Server, Violation, kv};
+use commits::Commits;
 use liveness::LivenessWatch;
 
 /// Checks the properties as a history unfolds and records any violations.
@@ -24,16 +24,7 @@ use liveness::LivenessWatch;
 pub struct Properties {
     /// The first leader of each term, sorted by term.
     leaders: Vec<(Term, NodeId)>,
-    /// Every entry that any server has applied.
-    committed: Log<kv::Command>,
-    /// The last entry of the initial disks that every leader must have, even before any server has applied it.
-    committed_at_start: Position,
-    /// Which server first applied each entry, in log order.
-    first_applied: Vec<FirstApplied>,
-    /// The acknowledged write with the highest index.
-    acknowledged: Option<AcknowledgedWrite>,
-    /// The indexes of all acknowledged writes in `committed`. Ranges keep checkpoints small.
-    acknowledged_indexes: Vec<Range<u64>>,
+    commits: Commits,
     linearizability: Linearizability,
     /// Set while the cluster is healthy but has not agreed yet.
     progress: Option<LivenessWatch>,
@@ -42,50 +33,13 @@ pub struct Properties {
     seen: [Option<EventId>; Property::COUNT],
 }
 
-/// A range of entries that one server applied before any other did. The range ends where the next one starts.
-#[derive(Clone, Copy, Debug)]
-struct FirstApplied {
-    start: Index,
-    server: NodeId,
-    /// The server's term at the time, which counts as the term in which the entries were committed.
-    term: Term,
-}
-
-/// A write that a server has confirmed to its client.
-#[derive(Clone, Copy, Debug)]
-struct AcknowledgedWrite {
-    index: Index,
-    client: ClientId,
-    serial: Serial,
-}
-
-impl AcknowledgedWrite {
-    fn is_in(self, entry: &Entry<kv::Command>) -> bool {
-        let Payload::Command(command) = &entry.payload else {
-            return false;
-        };
-        command.client == self.client && command.serial == self.serial
-    }
-
-    /// A client's retry can have put the same write at another index.
-    fn is_in_log(self, log: &Log<kv::Command>) -> bool {
-        log.get(self.index).is_some_and(|entry| self.is_in(entry))
-            || log.iter_from(log.first_index()).any(|(_, entry)| self.is_in(entry))
-    }
-
-    fn fact(self) -> Fact {
-        let AcknowledgedWrite { index, client, serial } = self;
-        Fact::Told { client, serial, index }
-    }
-}
-
 /// A violated property, and the two facts that contradict each other.
 pub(crate) type Contradiction = (Property, [Fact; 2]);
 
 impl Properties {
     pub(crate) fn new(config: &Config) -> Properties {
         Properties {
-            committed_at_start: config.last_committed_at_start(),
+            commits: Commits::new(config),
             linearizability: Linearizability::new(config),
             ..Properties::default()
         }
@@ -111,7 +65,7 @@ impl Properties {
     /// Every entry that any server has applied so far, in order.
     #[must_use]
     pub fn committed(&self) -> &Log<kv::Command> {
-        &self.committed
+        self.commits.log()
     }
 
     /// Records a violation. Returns whether it is the first violation of its property.
@@ -154,88 +108,21 @@ impl Properties {
             found.push((Property::ElectionSafety, facts));
         }
 
-        // Entries that the leader has compacted were committed, so they need no comparison.
-        for (index, entry) in self.committed.iter_from(node.log().first_index()) {
-            if node.log().get(index) != Some(entry) {
-                found.extend(self.leader_incomplete(server, term, index, entry));
-                found.extend(self.write_lost(server, term, node.log(), index));
-                break;
-            }
-        }
-        found.extend(self.initial_entry_lost(server, term, node.log()));
+        self.commits.leader_elected(server, term, node.log(), found);
     }
 
-    /// Leader Completeness is also violated if a leader lacks an entry that was committed before the start.
-    fn initial_entry_lost(&self, server: NodeId, leads_term: Term, log: &Log<kv::Command>) -> Option<Contradiction> {
-        let Position { index, term } = self.committed_at_start;
-        let facts = [
-            Fact::Committed {
-                index,
-                term,
-                in_term: term,
-            },
-            Fact::Lacks {
-                server,
-                leads_term,
-                index,
-            },
-        ];
-        let is_lost = index >= log.first_index() && log.term_at(index) != Some(term);
-        is_lost.then_some((Property::LeaderCompleteness, facts))
-    }
-
-    /// Durability is violated if the leader of a later term lacks an acknowledged write. `index` is the first
-    /// committed entry that the leader lacks. If Log Matching is broken, it can still have any of the later ones.
-    fn write_lost(
-        &self,
-        server: NodeId,
-        leads_term: Term,
-        log: &Log<kv::Command>,
+    /// Checks Durability for the leaders that have been elected already. `server` has confirmed the write at `index`.
+    pub(crate) fn write_acknowledged(
+        &mut self,
+        server: &Server,
         index: Index,
-    ) -> Option<Contradiction> {
-        let write = self.acknowledged_writes().find(|write| {
-            write.index >= index
-                && self
-                    .first_applied_at(write.index)
-                    .is_some_and(|first| first.term < leads_term)
-                && !write.is_in_log(log)
-        })?;
-        let facts = [
-            write.fact(),
-            Fact::Lacks {
-                server,
-                leads_term,
-                index,
-            },
-        ];
-        Some((Property::Durability, facts))
-    }
-
-    /// The acknowledged writes, latest first.
-    fn acknowledged_writes(&self) -> impl Iterator<Item = AcknowledgedWrite> {
-        let indexes = self.acknowledged_indexes.iter().cloned().flatten().rev().map(Index);
-        let committed = indexes.filter_map(|index| match &self.committed.get(index)?.payload {
-            Payload::Command(command) => Some(AcknowledgedWrite {
-                index,
-                client: command.client,
-                serial: command.serial,
-            }),
-            _ => None,
-        });
-        self.acknowledged.into_iter().chain(committed)
-    }
-
-    pub(crate) fn write_acknowledged(&mut self, index: Index, client: ClientId, serial: Serial) {
-        let write = AcknowledgedWrite { index, client, serial };
-        if self.acknowledged.is_none_or(|last| last.index < index) {
-            self.acknowledged = Some(write);
-        }
-        if self.committed.get(index).is_some_and(|entry| write.is_in(entry)) {
-            match self.acknowledged_indexes.last_mut() {
-                Some(range) if range.end == index.0 => range.end += 1,
-                _ => self.acknowledged_indexes.push(index.0..index.next().0),
-            }
-        }
+        client: ClientId,
+        serial: Serial,
+        found: &mut Vec<Contradiction>,
+    ) {
+        let Some(node) = server.node() else { return };
+        self.commits
+            .write_acknowledged(node.current_term(), index, client, serial, found);
     }
 
     pub(crate) fn call_started(&mut self, client: ClientId, serial: Serial, operation: &Operation) {
@@ -284,33 +171,6 @@ impl Properties {
         }
     }
 
-    /// Leader Completeness is violated if a leader lacks an entry that was committed in an earlier term.
-    fn leader_incomplete(
-        &self,
-        server: NodeId,
-        leads_term: Term,
-        index: Index,
-        entry: &Entry<kv::Command>,
-    ) -> Option<Contradiction> {
-        let in_term = self.first_applied_at(index)?.term;
-        let term = entry.term;
-        let facts = [
-            Fact::Committed { index, term, in_term },
-            Fact::Lacks {
-                server,
-                leads_term,
-                index,
-            },
-        ];
-        (in_term < leads_term).then_some((Property::LeaderCompleteness, facts))
-    }
-
-    /// Which server first applied the entry at `index`, and in which term.
-    fn first_applied_at(&self, index: Index) -> Option<&FirstApplied> {
-        let started = self.first_applied.partition_point(|range| range.start <= index);
-        self.first_applied[..started].last()
-    }
-
     /// Checks Leader Append-Only. The leader has written entries from `first` on; before that, its log ended at
     /// `last_index`.
     pub(crate) fn leader_wrote(server: &Server, first: Index, last_index: Index, found: &mut Vec<Contradiction>) {
@@ -346,82 +206,24 @@ impl Properties {
         }
     }
 
-    /// Checks State Machine Safety, and also Leader Completeness for servers that are already leaders.
-    /// `servers[position]` has applied the entry.
+    /// Checks State Machine Safety, and Leader Completeness for the leaders that have been elected already.
     pub(crate) fn entry_applied(
         &mut self,
-        servers: &[Server],
-        position: usize,
+        server: &Server,
         index: Index,
         entry: &Entry<kv::Command>,
         event: EventId,
         found: &mut Vec<Contradiction>,
     ) {
-        let Some(node) = servers[position].node() else { return };
-        let server = servers[position].id();
-        let term = node.current_term();
-
-        // If an entry has been applied at this index before, this one must be the same.
-        if let Some(first_entry) = self.committed.get(index) {
-            if first_entry != entry {
-                self.report_conflicting_entry(server, index, first_entry, entry, found);
-            }
-            return;
-        }
-
-        // Otherwise, the entry is newly committed.
-        match &entry.payload {
-            Payload::Command(_) => self.record_seen(Property::WriteCommitted, event),
-            Payload::Configuration(_) => self.record_seen(Property::MembersChanged, event),
-            Payload::NoOp => (),
-        }
-        self.record_committed(server, term, index, entry);
-
-        // Leaders of later terms must already have it.
-        for leader in servers.iter().filter_map(Server::node) {
-            let leads = leader.leader() == Some(leader.id());
-            if leads && leader.log().get(index) != Some(entry) {
-                found.extend(self.leader_incomplete(leader.id(), leader.current_term(), index, entry));
+        let Some(node) = server.node() else { return };
+        if index > self.committed().last_index() {
+            match &entry.payload {
+                Payload::Command(_) => self.record_seen(Property::WriteCommitted, event),
+                Payload::Configuration(_) => self.record_seen(Property::MembersChanged, event),
+                Payload::NoOp => (),
             }
         }
-    }
-
-    /// Adds an entry that `server`, which is in `term`, is the first to apply.
-    fn record_committed(&mut self, server: NodeId, term: Term, index: Index, entry: &Entry<kv::Command>) {
-        let appended = self.committed.append(entry.clone());
-        assert_eq!(appended, index, "servers apply their logs in order");
-        let range = self.first_applied_at(index);
-        if range.is_none_or(|range| range.server != server || range.term != term) {
-            self.first_applied.push(FirstApplied {
-                start: index,
-                server,
-                term,
-            });
-        }
-    }
-
-    /// Reports that `server` has applied a second, different entry at `index`. This violates State Machine Safety, and
-    /// also Durability if only one of the two is the last acknowledged write.
-    fn report_conflicting_entry(
-        &self,
-        server: NodeId,
-        index: Index,
-        first_entry: &Entry<kv::Command>,
-        second_entry: &Entry<kv::Command>,
-        found: &mut Vec<Contradiction>,
-    ) {
-        let first_server = self.first_applied_at(index).map_or(server, |range| range.server);
-        let applied = |server, term| Fact::Applied { server, index, term };
-        let first = applied(first_server, first_entry.term);
-        let second = applied(server, second_entry.term);
-        found.push((Property::StateMachineSafety, [first, second]));
-        if let Some(write) = self.acknowledged
-            && write.index == index
-            && !(write.is_in(first_entry) && write.is_in(second_entry))
-        {
-            let rival = if write.is_in(second_entry) { first } else { second };
-            found.push((Property::Durability, [write.fact(), rival]));
-        }
+        self.commits.entry_applied(node, index, entry, found);
     }
 }
 

@@ -6,6 +6,7 @@ mod edges;
 mod initial_disks;
 #[path = "../../raft-core/tests/limit/mod.rs"]
 mod limit;
+mod naive_checker;
 mod older_engines;
 mod same_bits;
 mod timeline;

@@ -239,7 +239,7 @@ fn violation_answers_survive_redraws() {
 }
 
 #[test]
-fn a_lost_write_is_blamed_on_its_rival_even_if_that_was_applied_first() {
+fn a_lost_write_is_blamed_on_the_later_leader_even_if_that_was_elected_first() {
     let script = "title: t
 leader: S1
 without: majority
@@ -249,8 +249,5 @@ when violated durability";
     let play = raft_scenario::Scenario::parse(script).unwrap().play();
     let mut violations = play.world.properties().unwrap().violations();
     let lost = violations.find(|violation| violation.property == Property::Durability);
-    assert!(matches!(
-        lost.unwrap().facts[1],
-        Fact::Applied { server: NodeId(4), .. }
-    ));
+    assert!(matches!(lost.unwrap().facts[1], Fact::Lacks { server: NodeId(4), .. }));
 }

@@ -295,7 +295,13 @@ impl ScriptRunner {
             return;
         };
         let violated = properties.violations().map(|violation| violation.property);
-        let unexpected: Vec<Property> = violated.filter(|property| !expected.contains(property)).collect();
+        // A script that means to lose a committed entry need not list each property that the loss violates.
+        let expects_loss = expected
+            .iter()
+            .any(|property| matches!(property, Property::LeaderCompleteness | Property::StateMachineSafety));
+        let follows_from_loss = |property| matches!(property, Property::LeaderCompleteness | Property::Durability);
+        let is_expected = |property| expected.contains(&property) || (expects_loss && follows_from_loss(property));
+        let unexpected: Vec<Property> = violated.filter(|&property| !is_expected(property)).collect();
         for property in unexpected {
             debug_assert_ne!(property.kind(), PropertyKind::Sometimes, "these are not violated");
             // A violation belongs to the whole run, so there is no line to quote.

@@ -53,7 +53,7 @@ fn elect(properties: &mut Properties, servers: &[Server]) -> Vec<Property> {
 /// Reports that the server at `position` has applied an entry, and returns the properties that this violates.
 fn apply(properties: &mut Properties, servers: &[Server], position: usize, index: Index) -> Vec<Property> {
     let entry = servers[position].node().unwrap().log().get(index).unwrap();
-    violated_by(|found| properties.entry_applied(servers, position, index, entry, EventId(1), found))
+    violated_by(|found| properties.entry_applied(&servers[position], index, entry, EventId(1), found))
 }
 
 #[test]
@@ -141,8 +141,9 @@ fn an_entry_committed_after_a_later_leader_was_elected_without_it() {
     let (one, _) = two_worlds();
     let mut mixed = servers_in_later_term();
     let follower = (0..3).find(|&position| position != leader_position(&mixed)).unwrap();
-    mixed[follower] = one[follower].clone();
     let mut properties = Properties::default();
+    assert_eq!(elect(&mut properties, &mixed), []);
+    mixed[follower] = one[follower].clone();
 
     let mut violated = apply(&mut properties, &mixed, follower, Index(1));
     violated.extend(apply(&mut properties, &mixed, follower, Index(2)));

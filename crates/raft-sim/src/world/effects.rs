@@ -199,7 +199,7 @@ impl World {
         let term = entry.term;
         let applied = self.emit(Some(cause), Some(id), EventKind::Applied { index, term }, observer);
         self.check_properties(applied, observer, |properties, servers, found| {
-            properties.entry_applied(servers, pos, index, entry, applied, found);
+            properties.entry_applied(&servers[pos], index, entry, applied, found);
         });
 
         let answer = match outcome {

@@ -90,8 +90,8 @@ impl World {
                 self.reply(pos, client, serial, lost, cause, observer);
             } else if let Some(answer) = answer {
                 let event = self.reply(pos, client, serial, Ok(answer.clone()), cause, observer);
-                self.check_properties(event, observer, |properties, _, _| {
-                    properties.write_acknowledged(index, client, serial);
+                self.check_properties(event, observer, |properties, servers, found| {
+                    properties.write_acknowledged(&servers[pos], index, client, serial, found);
                 });
             }
         }
