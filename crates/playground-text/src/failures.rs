@@ -54,8 +54,8 @@ crate::texts! {
         "{server:name} 的这段日志已压缩成快照";
     server_is_missing(server) = "there is no {server:name}", "没有 {server:name} 这个节点";
     leader_is_missing = "there is no leader", "此时没有 Leader";
-    role_is_unclear = "it is unclear which server the role refers to in a past event (name the server, like \"S1\")",
-        "不清楚这个角色在过去的事件中指哪个节点（请直接写出节点，如“S1”）";
+    role_is_unclear = "it is unclear which server the role refers to (name the server, like \"S1\", or write \"somebody\")",
+        "不清楚这个角色指哪个节点（请直接写出节点，如“S1”，或改用“somebody”）";
     zone_is_missing = "there is no such zone", "没有这个机房";
 
     // Questions and puzzles.

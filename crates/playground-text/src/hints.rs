@@ -56,7 +56,7 @@ crate::texts! {
     // Numbers, values and lists.
     no_comma = "write \"1000\" for one thousand and \"0.5\" for one half", "一千写作“1000”，一半写作“0.5”";
     no_separator = "write \"10000\" for ten thousand", "一万写作“10000”";
-    one_word = "a value must be one word, like \"hello-world\"", "值只能是一个词，如“hello-world”";
+    one_word = "a value must be one word, as in \"x=hello-world\"", "值只能是一个词，如“x=hello-world”";
     quote_key = "a key or a value with punctuation needs quotation marks", "键或值中有标点时，要加上引号";
     separate_servers = "separate servers with commas, like \"S1, S2\"", "节点之间用逗号隔开，如“S1, S2”";
 
@@ -131,8 +131,6 @@ crate::texts! {
     wait_for_new_leader = "name the servers that can take over, as in \"S2 or S3 leads\", because \"somebody leads\" also counts the old leader",
         "请写出可能接任的节点，如“S2 or S3 leads”，因为“somebody leads”也包括旧 Leader";
     no_exceptions = "list the servers that you mean, like \"S2, S3\"", "请逐个写出所指的节点，如“S2, S3”";
-    stepping_down = "\"stepped down\" means only that a leader lost its quorum or was removed; for other causes, write \"met a higher term\" or \"no longer leads\"",
-        "“stepped down”仅指 Leader 因联系不上过半节点或被移除而退位；其他情况请写“met a higher term”或“no longer leads”";
     no_parentheses = "there are no parentheses, but \"and\" takes precedence over \"or\"",
         "条件中不能用括号，不过“and”的优先级高于“or”";
     name_clients = "name each client, like \"c1 waits and c2 waits\"", "请逐个写出客户端，如“c1 waits and c2 waits”";

@@ -60,6 +60,12 @@ crate::texts! {
     only_one_server = "this must be a single server", "这里只能写一个节点";
     plural_for_one = "this instruction uses only one server, even if several match",
         "即使有多个节点符合，这条指令也只会选用其中一个";
+    count_is_a_total = "this adds up the events of all servers; to count each server's own, name it, or write \"everybody crashed at most once\"",
+        "这里统计的是所有节点的总次数；要分别统计，请写出节点，或仿照“everybody crashed at most once”来写";
+    role_is_up = "a server that is down has no role, so this asks only servers that are up; name the servers instead",
+        "宕机的节点没有角色，所以这里只会检查运行中的节点；请直接写出节点";
+    reaches_none = "this means that it can reach no follower at all; for at least one cut link, write \"not S1 can reach every follower\"",
+        "这表示连不上任何一个 Follower；要表示至少有一个连不上，请写“not S1 can reach every follower”";
     in_two_groups(server) = "{server:name} is in two groups; to cut only some links, write \"cut S1 <-> S3\"",
         "{server:name} 同时出现在两组中；只想切断部分链路，请写“cut S1 <-> S3”";
     impossible_message = "no message of this kind can have that sender, receiver or content",

@@ -1,7 +1,8 @@
 //! Advice for wordings that people try but the language lacks. The advice shows examples that work, or says that the
-//! simulator has no such feature. It is fixed text, and never built from the author's line.
+//! simulator has no such feature. It is fixed text, and never built from the author's line. An
+//! example keeps the author's tense, because a state in the present says nothing about the past.
 
-use playground_text::{Text, hints};
+use playground_text::{Text, hints, mistakes};
 
 use crate::lists::one_of;
 use crate::spelling::is_keyword;
@@ -76,8 +77,10 @@ const ADVICE: &[(&[&str], Advice)] = &[
     ),
     (&["was down", "was not down"], Examples(&["S1 crashed", "S1 never crashed"])),
     (&["has x=1"], Examples(&["S1 has x=1", "S1 does not have x=1"])),
-    (&["stops leading", "loses leadership", "lost leadership"], Examples(&["S1 no longer leads"])),
-    (&["becomes a follower", "became a follower"], Examples(&["S1 is a follower"])),
+    (&["stops leading", "loses leadership"], Examples(&["S1 no longer leads"])),
+    (&["lost leadership"], Examples(&["S1 stepped down", "S1 never stepped down"])),
+    (&["becomes a follower"], Examples(&["S1 is a follower"])),
+    (&["became a follower"], Examples(&["S1 stepped down", "S1 gave way to S2"])),
     (&["has a quorum", "has quorum"], Examples(&["S1 can reach a majority", "S1 cannot reach a majority"])),
     (&["eventually"], Examples(&["expect S1 leads within 5 s"])),
     (&["_ is violated", "_ holds"], Examples(&["violated log-matching", "held log-matching"])),
@@ -91,7 +94,8 @@ const ADVICE: &[(&[&str], Advice)] = &[
     (&["committed x=1"], Examples(&["S1 applied x=1", "S1 never applied x=1"])),
     (&["all logs", "all logs _", "all logs are _"], Examples(&["everybody has the same log"])),
     (&["truncates", "truncated"], Examples(&["S1 removed entries", "S1 never removed entries"])),
-    (&["is removed", "was removed"], Examples(&["S1 is no member"])),
+    (&["is removed"], Examples(&["S1 is no member"])),
+    (&["was removed", "was a", "was in", "was up", "was isolated", "had", "followed"], Hint(mistakes::past_state)),
     (&["the voters", "the cluster has", "the change is"], Examples(&["the members are S1, S2, S3"])),
     (&["x=1 is lost", "x=1 is gone"], Examples(&["nobody logged x=1", "S1 does not have x=1"])),
     (&["the write is", "x=1 is"], Examples(&["x=1 is committed", "x=1 is not committed"])),

@@ -3,6 +3,7 @@
 //! This file defines the syntax tree, the submodules parse it, and `evaluate.rs` evaluates it. For example, "S1 is
 //! down" is a `Condition::Server` with a selector for S1 and `ServerState::IsDown`.
 
+mod ambiguity;
 mod client;
 mod cluster;
 mod counter;
@@ -120,7 +121,7 @@ pub enum ServerState {
     Believes(Belief),
     /// Its links to these servers are intact (`true`) or cut (`false`).
     Reaches(ServerSelector, bool),
-    /// All its links are cut.
+    /// All its links are cut, or all links out of its zone if the condition is about the zone.
     IsIsolated,
     InTerm(Term),
     /// It is in a later term than this.
@@ -260,7 +261,7 @@ pub enum ServerEvent {
     WriteFailed,
     /// It took a snapshot of its own state.
     TookSnapshot,
-    /// As leader, it stepped down without seeing a higher term: it had lost its quorum or was removed.
+    /// As leader, it stepped down: it had met a higher term, lost its quorum or been removed.
     SteppedDown,
     /// It began to transfer leadership to another server.
     BeganTransfer,

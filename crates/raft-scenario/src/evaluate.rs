@@ -6,6 +6,7 @@
 mod events;
 mod peers;
 mod server;
+mod subjects;
 
 use raft_core::{Configuration, Index, NodeId, Position, Term};
 
@@ -17,7 +18,8 @@ use crate::times::Times;
 use crate::truth::{self, Truth, Unknown};
 use peers::Polarity;
 use raft_sim::{Client, Property, PropertyKind, World};
-use server::term_of;
+use server::{is_cut_off, term_of};
+use subjects::Counterpart;
 
 pub(crate) use server::{count_votes, has_logged, vote_of};
 
@@ -115,7 +117,7 @@ impl Condition {
             // The cluster as a whole.
             Condition::Member(who, membership) => {
                 let configuration = current_configuration(world);
-                who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))?
+                who.holds_as_subject(None, world, |id| Ok(membership.applies_to(id, &configuration)))?
             }
             Condition::Members(members) => members.equal_to(&current_configuration(world)),
             Condition::InFlight(filter) => is_in_flight(filter, polarity, context)?,
@@ -207,6 +209,11 @@ fn servers_are_in_state(who: &ServerSelector, state: &ServerState, polarity: Pol
     if matches!((who, state), (ServerSelector::Leader, ServerState::Leads(_))) && world.leader().is_none() {
         return Ok(false);
     }
+    // As after "isolate zone east", the servers of an isolated zone may still reach each other.
+    if let (ServerSelector::Zone(_), ServerState::IsIsolated) = (who, state) {
+        let zone = who.ids(world);
+        return who.holds_for(world, |id| Ok(is_cut_off(id, &zone, world)));
+    }
     // "nobody believes S1 leads" is about the servers that are up.
     let must_be_up = matches!(who, ServerSelector::Anybody) && state.is_volatile_knowledge();
     // "nobody can reach zone east" is about the servers outside that zone.
@@ -222,7 +229,14 @@ fn servers_are_in_state(who: &ServerSelector, state: &ServerState, polarity: Pol
         ServerState::VotedFor(_) | ServerState::Believes(_) => None,
         _ => state.peers(),
     };
-    who.holds_toward(others, world, |id| {
+    let supports_itself = |id| match state {
+        ServerState::Follows(_) | ServerState::FollowsInTerm(..) => {
+            world.node_of(id).is_some_and(|node| node.leader_state().is_some())
+        }
+        ServerState::Reaches(_, false) | ServerState::Not(_) => false,
+        _ => true,
+    };
+    who.holds_as_subject(Counterpart::among(others, world, supports_itself), world, |id| {
         if insiders.contains(&id) || (must_be_up && world.node_of(id).is_none()) {
             Ok(false)
         } else {

@@ -80,6 +80,10 @@ impl MessageFilter {
         filter.with_clauses(line)
     }
 
+    pub(crate) fn is_refusal(&self) -> bool {
+        matches!(self.kind, MessageKind::Denial | MessageKind::Rejection)
+    }
+
     /// Parses further clauses. They can come in any order, but each only once.
     pub(crate) fn with_clauses(mut self, line: &mut Line<'_>) -> Result<MessageFilter, ParseError> {
         loop {

@@ -7,11 +7,11 @@ use raft_core::{Configuration, Node, NodeId, Role};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
-use crate::truth::{self, Truth, Unknown};
+use crate::truth::Unknown;
 use raft_sim::{Server, World};
 
 /// One or more servers. Roles are looked up when the instruction is carried out or the condition is evaluated.
-/// `evaluate/events.rs` has the exceptions for past events.
+/// `evaluate/subjects.rs` says whom a condition asks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerSelector {
     /// "S1".
@@ -174,36 +174,6 @@ impl ServerSelector {
         match ids[..] {
             [id] => ServerSelector::Server(id),
             _ => ServerSelector::List(ids),
-        }
-    }
-
-    /// Whether `holds` is true for all these servers, and there is at least one. For "somebody" one is enough, and for
-    /// "a majority" more than half.
-    pub(crate) fn holds_for(&self, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
-        let truths = self.ids(world).into_iter().map(holds);
-        match (self, truths.len()) {
-            (Self::Leader | Self::AllWith(Status::Leader) | Self::AnyWith(Status::Leader), 0) => Err(Unknown::NoLeader),
-            (ServerSelector::Zone(_) | ServerSelector::AnyInZone(_), 0) => Err(Unknown::NoZone),
-            (_, 0) => Ok(false),
-            _ if self.is_any() => truth::any(truths),
-            (ServerSelector::Majority, voters) => truth::at_least(voters / 2 + 1, truths),
-            _ => truth::all(truths),
-        }
-    }
-
-    /// Like [`ServerSelector::holds_for`], for how `subject` relates to these servers. The subject counts toward a
-    /// majority, but "somebody" means somebody else.
-    pub(crate) fn holds_for_peers(&self, subject: NodeId, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
-        self.holds_for(world, |id| if id == subject { Ok(!self.is_any()) } else { holds(id) })
-    }
-
-    /// Like [`ServerSelector::holds_for`], for how these servers relate to `peers`. A subject that names no server
-    /// leaves out a single peer: "nobody can reach S1" and "everybody follows S1" are about the other servers.
-    pub(crate) fn holds_toward(&self, peers: Option<&Self>, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
-        let means_others = self.is_any() || matches!(self, Self::Everybody | Self::Followers);
-        match peers.map(|peers| peers.ids(world)).as_deref() {
-            Some(&[peer]) if means_others => self.holds_for_peers(peer, world, holds),
-            _ => self.holds_for(world, holds),
         }
     }
 

@@ -5,7 +5,7 @@
 
 mod servers;
 
-use playground_text::{Text, hints, situations};
+use playground_text::{Text, situations};
 use raft_core::Role;
 use raft_core::session::ClientId;
 
@@ -26,8 +26,6 @@ const ASPECTS_MAX: usize = Config::CLIENTS_MAX as usize + 8;
 enum Aspect {
     /// Roles and terms. Also the fallback for conditions without a more specific aspect.
     Roles,
-    /// The roles, plus a hint about "stepped down", which covers fewer cases than authors expect.
-    SteppingDown,
     Members,
     Client(ClientId),
     Servers(ServerAspect),
@@ -91,7 +89,6 @@ impl Aspect {
             return Aspect::Roles;
         };
         match event {
-            ServerEvent::SteppedDown => Aspect::SteppingDown,
             ServerEvent::Applied(_) => Aspect::Servers(ServerAspect::Committed),
             ServerEvent::AppliedWrite(key, _) => Aspect::Servers(ServerAspect::Value(key.clone())),
             ServerEvent::TookSnapshot => Aspect::Servers(ServerAspect::Snapshots),
@@ -110,7 +107,6 @@ impl Aspect {
     fn describe(&self, context: Context<'_>) -> Text {
         match self {
             Aspect::Roles => describe_roles(context.world),
-            Aspect::SteppingDown => situations::semicolon(describe_roles(context.world), hints::stepping_down()),
             Aspect::Members => describe_members(&current_configuration(context.world)),
             Aspect::Client(client) => describe_client(context, *client),
             Aspect::Servers(aspect) => aspect.describe_all(context),

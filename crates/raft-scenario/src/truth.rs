@@ -16,7 +16,7 @@ pub enum Unknown {
     NoServer(NodeId),
     NoLeader,
     NoZone,
-    /// The answer depends on which server a role like "the leader" refers to in a past event.
+    /// The answer depends on which server a role like "the leader" refers to.
     UnclearRole,
 }
 

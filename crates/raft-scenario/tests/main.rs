@@ -33,6 +33,7 @@ mod scenarios;
 mod script_of;
 mod sizes;
 mod snapshot_transfers;
+mod subjects;
 mod suggestions;
 mod support;
 mod switches;

@@ -224,7 +224,6 @@ fn a_condition_that_cannot_work_as_written_is_reported() {
     assert_all_reported(&[
         ("then: expect S2 no longer crashed", "needs a state"),
         ("then: expect nextIndex of S7 is not 3", "there is no S7"),
-        ("then: time out S2\nwhen S1 steps down", "met a higher term"),
         ("then: expect S2 removed 0 entries", "above 0"),
         ("then: expect S2 has log", "the terms of its entries"),
     ]);

@@ -33,8 +33,8 @@ const LINE_TEMPLATES: &[&str] = &[
     "then: loss _",
     "then: latency _",
     "then: write _",
-    "then: write x=_",
     "then: write x=1 by _",
+    "image: _\nthen: say: One.\nthen: say: Two.",
     "then: say: The task.\n_",
 ];
 
@@ -43,7 +43,7 @@ const LINE_TEMPLATES: &[&str] = &[
 const MENTIONS: &[&str] = &[
     "and", "or", "not", "never", "for", "of", "expect", "may", "patience", "in flight", "the next",
     "isolate", "cut", "stall", "takes", "fails", "stalls", "nobody", "violated", "seen", "entry",
-    "log", "committed",
+    "log", "committed", "within", "when",
 ];
 
 /// Sample values for a placeholder such as `{0}`. A wording must parse with at least one of them.
@@ -99,6 +99,7 @@ fn every_suggested_wording_parses() {
     // The test itself works: it finds the wordings, and it would notice an invalid one.
     assert!(count > 250, "{count}");
     assert!(!is_accepted("set heartbeat: to 75 ms"));
+    assert!(!is_accepted("explode"));
 }
 
 /// `hints::write` and `hints::try_like` suggest whatever wording they are given. The test above checks the wordings in

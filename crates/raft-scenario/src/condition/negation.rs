@@ -2,7 +2,7 @@
 
 use playground_text::{hints, mistakes};
 
-use super::{ClientState, Condition};
+use super::{ClientState, Condition, ServerState};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::server_selector::ServerSelector;
@@ -75,6 +75,8 @@ impl Negation {
                 let each = ids.into_iter().map(|id| vec![condition(ServerSelector::Server(id))]);
                 Condition::Either(each.collect())
             }
+            // A zone is isolated as a whole.
+            (ServerSelector::Zone(_), positive @ Condition::Server(_, ServerState::IsIsolated)) => positive,
             (ServerSelector::Zone(name), _) => condition(ServerSelector::AnyInZone(name)),
             (ServerSelector::AllWith(status), _) => condition(ServerSelector::AnyWith(status)),
             (who, _) if who.is_group() || who.is_any() => {

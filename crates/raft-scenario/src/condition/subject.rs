@@ -152,6 +152,9 @@ impl Condition {
             if positive.contradicts_subject() {
                 return Err(start.error(ParseErrorKind::Invalid(mistakes::subject_is_endpoint())));
             }
+            if let Some(warning) = positive.ambiguity() {
+                start.warn(warning);
+            }
             alternatives.push(match negation {
                 Some(negation) => negation.apply(&condition_for, who, start)?,
                 None => positive,

@@ -9,8 +9,9 @@
 use raft_core::NodeId;
 use raft_sim::{ClientId, World};
 
-use super::{Context, Polarity};
+use super::{Context, Counterpart, Polarity};
 use crate::condition::{ClientState, EventFilter, ServerEvent};
+use crate::message_filter::MessageFate;
 use crate::server_selector::{ServerSelector, Status};
 use crate::tally::{Events, Participant, PastRole};
 use crate::times::Times;
@@ -45,12 +46,27 @@ impl EventFilter {
         };
         match self.peers() {
             // In "got a vote from everybody", the event must involve each server of the group.
-            Some(group) if polarity.checks_each(group) => who.holds_for(world, |on| {
-                group.holds_for_peers(on, world, |peer| fits(Some(on), Some(peer)))
+            Some(group) if polarity.checks_each(group) => who.holds_as_subject(None, world, |on| {
+                let counterpart = Counterpart {
+                    id: on,
+                    supports_itself: self.is_support(),
+                };
+                group.holds_for_others(counterpart, world, |peer| fits(Some(on), Some(peer)))
             }),
             // "somebody crashed twice" adds up the events of all servers.
             _ if *who == ServerSelector::Anybody => fits(None, None),
-            peers => who.holds_toward(peers, world, |on| fits(Some(on), None)),
+            peers => {
+                let counterpart = Counterpart::among(peers, world, |_| self.is_support());
+                who.holds_as_subject(counterpart, world, |on| fits(Some(on), None))
+            }
+        }
+    }
+
+    /// Whether the event is one that a server would also do for itself, like voting or taking entries.
+    fn is_support(&self) -> bool {
+        match self {
+            EventFilter::Event(event, _) => matches!(event, ServerEvent::Granted | ServerEvent::GrantedPreVote),
+            EventFilter::Message(fate, filter) => *fate != MessageFate::Missed && !filter.is_refusal(),
         }
     }
 
@@ -115,8 +131,8 @@ enum Reading {
     Servers(Vec<NodeId>),
     /// Any server that had the role when the event happened.
     AtTheTime(Role),
-    /// A server that was a follower at the time, and is not among these current followers.
-    FormerFollower(Vec<NodeId>),
+    /// Any server that had the role at the time, or is among these that have it now.
+    AtAnyTime(Role, Vec<NodeId>),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -156,9 +172,8 @@ impl Readings {
             };
         }
         let mut readings = Readings::of(Some(who), world);
-        if *who == ServerSelector::Follower {
-            // The subject "a follower" is the first follower, as in an instruction, so the others raise no doubt.
-            readings.other = Some(Reading::FormerFollower(ServerSelector::Followers.ids(world)));
+        if let (Some(role), Some(_)) = (who.role(), &readings.other) {
+            readings.other = Some(Reading::AtAnyTime(role, who.all_with_role(world)));
         }
         readings
     }
@@ -176,8 +191,8 @@ impl Reading {
             (Reading::Servers(ids), Some(server)) => ids.contains(&server.id),
             (Reading::AtTheTime(Role::Up(role)), Some(server)) => server.role == *role,
             (Reading::AtTheTime(Role::Down), Some(server)) => server.is_down,
-            (Reading::FormerFollower(current), Some(server)) => {
-                server.role == PastRole::Follower && !current.contains(&server.id)
+            (Reading::AtAnyTime(role, current), Some(server)) => {
+                current.contains(&server.id) || Reading::AtTheTime(*role).includes(participant)
             }
         }
     }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use raft_core::{Index, Node, NodeId, Payload, Role, Term};
 use raft_sim::{Server, World, kv};
 
-use super::{Context, Polarity};
+use super::{Context, Counterpart, Polarity};
 use crate::condition::{Belief, ServerState};
 use crate::tally::key_and_value;
 use crate::truth::{self, Truth, Unknown};
@@ -67,10 +67,10 @@ impl ServerState {
                 if who.ids(world) == [id] {
                     *is_reachable
                 } else {
-                    who.holds_for_peers(server?.id(), world, fits)?
+                    who.holds_for_others(Counterpart::supportive(server?.id()), world, fits)?
                 }
             }
-            Self::IsIsolated => is_isolated(server?.id(), world),
+            Self::IsIsolated => is_cut_off(server?.id(), &[id], world),
             Self::InTerm(term) => term_of(server?) == *term,
             Self::PastTerm(term) => term_of(server?) > *term,
             Self::VotedFor(who) => polarity.refers_to(who.as_ref(), vote_of(server?), world)?,
@@ -82,9 +82,9 @@ impl ServerState {
                 (is_durable || !on_disk) && has_entry(server?, *index, *term)?
             }
             Self::Log(terms) => has_log(server?, terms)?,
-            Self::SameLog(who) => {
-                who.holds_for_peers(id, world, |peer| Ok(tally.have_same_log(server?, existing(peer)?)))?
-            }
+            Self::SameLog(who) => who.holds_for_others(Counterpart::supportive(id), world, |peer| {
+                Ok(tally.have_same_log(server?, existing(peer)?))
+            })?,
             Self::Logged(key, value) => has_logged(server?, key, value, context)?,
             Self::LoggedAnyValue => has_logged_any_value(server?, context)?,
             Self::AnyValue => has_any_value(server?, context)?,
@@ -162,9 +162,14 @@ fn has_snapshot(server: &Server, last: Option<Index>) -> bool {
     }
 }
 
-fn is_isolated(id: NodeId, world: &World) -> bool {
+/// Whether all links between a server and those outside its `group` are cut.
+pub(super) fn is_cut_off(id: NodeId, group: &[NodeId], world: &World) -> bool {
     let network = world.network();
-    let mut others = world.servers().iter().map(Server::id).filter(|&other| other != id);
+    let mut others = world
+        .servers()
+        .iter()
+        .map(Server::id)
+        .filter(|other| !group.contains(other));
     others.all(|other| network.is_cut(id, other) && network.is_cut(other, id))
 }
 

@@ -165,7 +165,12 @@ impl EventTally {
                 was_candidate: true,
                 ..
             } => (ServerEvent::Conceded, Some(leader)),
-            Reason::HigherTerm { .. } => (ServerEvent::MetHigherTerm, None),
+            Reason::HigherTerm { .. } => {
+                if on.is_some_and(|id| self.latest.participants.before(id).role == super::PastRole::Leader) {
+                    self.add_event(ServerEvent::SteppedDown, on);
+                }
+                (ServerEvent::MetHigherTerm, None)
+            }
             Reason::EntriesRejected {
                 from,
                 by: EntriesRejection::LowerTerm { .. },
