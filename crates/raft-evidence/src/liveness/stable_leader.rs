@@ -11,7 +11,7 @@
 
 use std::collections::BTreeMap;
 
-use raft_core::Term;
+use raft_core::{Index, Term};
 use raft_sim::{NodeId, World};
 
 use super::signals::Signal;
@@ -167,13 +167,13 @@ impl LivenessChecker {
             return Ok(());
         }
 
-        let last_index = world.server(server).map(|server| server.log().last_index());
         let mut removals = sources.iter().filter_map(|id| self.membership.removed_at.get(id));
-        let lacks_removal = removals.any(|&index| last_index < Some(index));
+        let lacks_removal = removals.any(|&index| is_unaware_of_commit(world, server, index));
         let is_added_again = sources.iter().any(|&id| self.membership.is_member(world, id));
 
         // The term is legitimate if its source is a member again. It also becomes legitimate when it reaches a member
-        // whose log lacks the removal: that member must adopt the term (§5.1), and will pass it on.
+        // that does not know that the removal is committed. The removed server might still be needed, so that member
+        // must adopt the term (§5.1), and will pass it on.
         if is_added_again || (lacks_removal && self.membership.is_member(world, server)) {
             self.leadership.allow_term(theirs);
             return Ok(());
@@ -187,6 +187,15 @@ impl LivenessChecker {
         }
         Ok(())
     }
+}
+
+/// Whether a server cannot know that the entry at `index` is committed: it lacks the entry, or no leader has said so
+/// yet. A server that has just started is aware, because it treats its latest configuration as committed.
+fn is_unaware_of_commit(world: &World, id: NodeId, index: Index) -> bool {
+    world.server(id).is_none_or(|server| {
+        let awaits_commit = server.has_known_leader() && server.node().is_some_and(|node| node.commit_index() < index);
+        server.log().last_index() < index || awaits_commit
+    })
 }
 
 /// Counts a removed server's campaign, and fails if it has had too many.
