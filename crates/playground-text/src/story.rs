@@ -20,6 +20,7 @@ crate::texts! {
         "{server:name} became a candidate in term {term}, but its own vote does not count",
         "{server:name} 成为任期 {term} 的 Candidate，但自己的一票不计入";
     requested_votes_again(server, voters: Vec<Text>) = "{server:name} requested votes from {voters} again", "{server:name} 再次请求{voters}投票";
+    asked_voters_again(server, voters: Vec<Text>) = "{server:name} repeated its request to {voters}", "{server:name} 再次向{voters}发出请求";
     moved_to_term(server, term) = "{server:name} moved to term {term}", "{server:name} 进入任期 {term}";
     stepped_down(server, term) = "{server:name} stepped down as leader: term {term} had begun", "{server:name} 退位：任期 {term} 已经开始";
     ended_candidacy(server, term) = "{server:name} ended its candidacy: term {term} had begun",

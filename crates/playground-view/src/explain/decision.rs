@@ -20,6 +20,16 @@ use raft_core::{Command, Node, NodeId, Reason, Rule};
 
 use super::refusals::ignored;
 
+/// What [`Reason::VotesAskedAgain`] means, which depends on the server's role.
+pub(crate) fn requested_again(server: u64, voters: u64, is_pre_vote: bool) -> Text {
+    let voters = vec![story::voters(voters)];
+    if is_pre_vote {
+        story::requested_pre_votes_again(server, voters)
+    } else {
+        story::requested_votes_again(server, voters)
+    }
+}
+
 /// What a server decided, why, and where to read about it.
 pub struct Decision {
     pub what: Text,
@@ -36,6 +46,10 @@ impl Decision {
             && !node.configuration().is_voter(node.id())
         {
             decision.what = story::started_election_as_non_voter(node.id().0, term.0);
+        }
+        if let Reason::VotesAskedAgain { servers } = *reason {
+            let is_pre_vote = matches!(node.role(), raft_core::Role::PreCandidate(_));
+            decision.what = requested_again(node.id().0, servers, is_pre_vote);
         }
         if let Reason::ConfigurationInForce { joint: true, .. } = reason {
             return decision.without(missing_joint_rule(node.settings().rules));

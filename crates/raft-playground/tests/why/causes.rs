@@ -271,3 +271,24 @@ fn an_event_stays_selected_at_its_cause_until_the_history_changes() {
     session.update(Action::Crash { server: 1 });
     assert_eq!(session.scene().selection, Selection::LatestWrite);
 }
+
+#[test]
+fn a_repeated_pre_vote_is_never_called_a_vote() {
+    let script = "title: t\nservers: 3\nleader: S1\noptions: pre-vote\nat 0 ms: isolate S3\n+1 s: expect S1 leads";
+    let play = raft_scenario::Scenario::parse(script).unwrap().play();
+    let code = raft_sim::Code::new(play.recording, play.end, play.trace_hash).encode();
+    let (mut session, _) = Session::with_code(&code).unwrap();
+    let is_retry = |event: &&Event| matches!(event.kind, EventKind::Because(Reason::VotesAskedAgain { .. }));
+    let retries: Vec<u64> = session
+        .timeline()
+        .events()
+        .iter()
+        .filter(is_retry)
+        .map(|event| event.id.0)
+        .collect();
+    assert!(retries.len() > 1, "{retries:?}");
+    for retry in retries {
+        let lines = cause_chain(&select_event(&mut session, retry));
+        assert!(lines[0].starts_with("S3 requested pre-votes"), "{lines:?}");
+    }
+}

@@ -188,6 +188,31 @@ fn a_lossy_or_slow_network_is_blamed() {
 }
 
 #[test]
+fn only_a_delay_that_the_majority_needs_is_blamed() {
+    let slow_disk = |id| {
+        let disk = raft_sim::DiskConfig {
+            write_us_min: 900_000,
+            write_us_max: 900_000,
+        };
+        Action::Do(Command::SetDisk {
+            server: Some(NodeId(id)),
+            disk,
+        })
+    };
+    // Only the replies are late, so S1 has no reason to start an election.
+    let slow_link = Action::Do(Command::SetLatency {
+        on: Links::One {
+            from: NodeId(1),
+            to: NodeId(LEADER),
+        },
+        us_min: 600_000,
+        us_max: 600_000,
+    });
+    Faults::before_request([crash(4), crash(5), slow_link, slow_disk(5)])
+        .assert_blames("S1 to S2: messages take 600 ms");
+}
+
+#[test]
 fn a_dropped_request_is_blamed() {
     let faults = Faults {
         drops_request: true,

@@ -39,6 +39,17 @@ impl Timeline {
         })
     }
 
+    /// Whether the event's server is asking for pre-votes, right after the event.
+    #[must_use]
+    pub fn is_pre_candidate_after(&self, event: &Event) -> Option<bool> {
+        right_after(self, event, |world| {
+            Some(matches!(
+                world.node_of(event.server?)?.role(),
+                raft_core::Role::PreCandidate(_)
+            ))
+        })
+    }
+
     /// Whether a client belongs to the user rather than to the automatic workload.
     #[must_use]
     pub fn is_own(&self, client: ClientId) -> bool {

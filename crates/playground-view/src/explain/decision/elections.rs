@@ -70,8 +70,9 @@ pub(super) fn postponed(server: u64) -> Decision {
     Decision::new(story::postponed_election(server), reasons::disk_is_busy(), Paper("5.2"))
 }
 
+/// The reason does not say whether these were votes or pre-votes.
 pub(super) fn asked_again(server: u64, servers: u64) -> Decision {
-    let what = story::requested_votes_again(server, vec![story::voters(servers)]);
+    let what = story::asked_voters_again(server, vec![story::voters(servers)]);
     let why = reasons::no_reply();
     Decision::new(what, why, Paper("5.1"))
 }

@@ -90,12 +90,12 @@ impl Faults {
         }
     }
 
-    fn is_running(&self, server: NodeId) -> bool {
+    pub(super) fn is_running(&self, server: NodeId) -> bool {
         !self.down.contains(&server) && !self.paused.contains(&server)
     }
 
     /// Whether the links in both directions work. A server is always connected to itself.
-    fn are_connected(&self, one: NodeId, other: NodeId) -> bool {
+    pub(super) fn are_connected(&self, one: NodeId, other: NodeId) -> bool {
         let works = |link: Link| !self.cut.contains(&link) && !self.dead_links.contains(&link);
         one == other || (works((one, other)) && works((other, one)))
     }

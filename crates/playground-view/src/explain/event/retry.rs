@@ -62,8 +62,9 @@ pub(super) fn why_unanswered<'a>(
         // The answer is in flight, but too late.
         RequestFate::Answered(answered) => attempt
             .cluster_fault(answered)
-            .or_else(|| attempt.slow_delivery(request, answer)),
-        RequestFate::Arrived => attempt.cluster_fault(event.id).or_else(|| attempt.slow_disk()),
+            .or_else(|| attempt.slow_delivery(request, answer))
+            .or_else(|| attempt.slow_replication()),
+        RequestFate::Arrived => attempt.cluster_fault(event.id).or_else(|| attempt.slow_replication()),
     }
 }
 
@@ -149,12 +150,44 @@ impl<'story> FailedAttempt<'_, 'story> {
             Command::Delay { message, by_us } if *message == request || Some(*message) == answer => Some(*by_us),
             _ => None,
         };
+        let latency_us = |command: &Command| latency_us_max(command, Links::All);
         last_setting_at_least(self.narrator, self.gave_up.id, LONG_US, delay_us)
-            .or_else(|| last_setting_at_least(self.narrator, self.gave_up.id, LONG_US, latency_us_max))
+            .or_else(|| last_setting_at_least(self.narrator, self.gave_up.id, LONG_US, latency_us))
     }
 
-    fn slow_disk(&self) -> Option<&'story StoryLine> {
-        last_setting_at_least(self.narrator, self.gave_up.id, LONG_US, disk_write_us_max)
+    /// The slowest disk or link that the server had to wait for. Only the members that it could reach count, and a
+    /// follower's only if there is no majority without the slow ones.
+    fn slow_replication(&self) -> Option<&'story StoryLine> {
+        let (configuration, rules) = self.timeline.configuration_after(self.gave_up, self.server)?;
+        let members: Vec<NodeId> = configuration.members().collect();
+        let mut faults = Faults::default();
+        for line in self.narrator.lines_between(0, self.gave_up.id.0) {
+            faults.update(&line.event, &members);
+        }
+        let takes_part = |member| faults.is_running(member) && faults.are_connected(self.server, member);
+        let is_fast = |member| takes_part(member) && self.slowest_setting(member).is_none();
+        if configuration.quorum_value(rules, is_fast) {
+            return None;
+        }
+        let reachable = members.iter().copied().filter(|&member| takes_part(member));
+        let slowest = reachable
+            .filter_map(|member| self.slowest_setting(member))
+            .max_by_key(|&(us, _)| us);
+        slowest.map(|(_, line)| line)
+    }
+
+    /// The longest delay on the way to a member's disk and back, if it is long, and the line that set it.
+    fn slowest_setting(&self, member: NodeId) -> Option<(u64, &'story StoryLine)> {
+        let last = |value_of: &dyn Fn(&Command) -> Option<u64>| last_setting(self.narrator, self.gave_up.id, value_of);
+        let disk = last(&|command| disk_write_us_max(command, member));
+        let links = [(self.server, member), (member, self.server)]
+            .into_iter()
+            .filter(|(from, to)| from != to)
+            .filter_map(|(from, to)| last(&|command| latency_us_max(command, Links::One { from, to })));
+        links
+            .chain(disk)
+            .filter(|&(us, _)| us >= LONG_US)
+            .max_by_key(|&(us, _)| us)
     }
 
     /// A fault of the server itself.
@@ -201,22 +234,28 @@ impl<'story> FailedAttempt<'_, 'story> {
     }
 }
 
-/// Finds the last command before an event that changed a setting, and returns its line if the new value is at least
-/// `least`. `value_of` extracts the setting from a command, and returns `None` for unrelated commands.
+/// Finds the last command before an event that changed a setting, and returns the new value and its line. `value_of`
+/// extracts the setting from a command, and returns `None` for unrelated commands.
+fn last_setting(
+    narrator: &Narrator,
+    before: EventId,
+    value_of: impl Fn(&Command) -> Option<u64>,
+) -> Option<(u64, &StoryLine)> {
+    let mut lines = narrator.lines_between(0, before.0).iter().rev();
+    lines.find_map(|line| match &line.event.kind {
+        EventKind::Commanded(command) => Some((value_of(command)?, line)),
+        _ => None,
+    })
+}
+
+/// The line of [`last_setting`], if the value is at least `least`.
 fn last_setting_at_least(
     narrator: &Narrator,
     before: EventId,
     least: u64,
     value_of: impl Fn(&Command) -> Option<u64>,
 ) -> Option<&StoryLine> {
-    for line in narrator.lines_between(0, before.0).iter().rev() {
-        if let EventKind::Commanded(command) = &line.event.kind
-            && let Some(value) = value_of(command)
-        {
-            return (value >= least).then_some(line);
-        }
-    }
-    None
+    last_setting(narrator, before, value_of).and_then(|(value, line)| (value >= least).then_some(line))
 }
 
 fn loss_ppm(command: &Command) -> Option<u64> {
@@ -226,18 +265,16 @@ fn loss_ppm(command: &Command) -> Option<u64> {
     }
 }
 
-fn latency_us_max(command: &Command) -> Option<u64> {
+fn latency_us_max(command: &Command, links: Links) -> Option<u64> {
     match command {
-        Command::SetLatency {
-            on: Links::All, us_max, ..
-        } => Some(*us_max),
+        Command::SetLatency { on, us_max, .. } if [Links::All, links].contains(on) => Some(*us_max),
         _ => None,
     }
 }
 
-fn disk_write_us_max(command: &Command) -> Option<u64> {
+fn disk_write_us_max(command: &Command, of: NodeId) -> Option<u64> {
     match command {
-        Command::SetDisk { disk, .. } => Some(disk.write_us_max),
+        Command::SetDisk { server, disk } if server.is_none_or(|server| server == of) => Some(disk.write_us_max),
         _ => None,
     }
 }

@@ -5,7 +5,7 @@ use playground_text::{Text, events, messages, story};
 use raft_core::{NodeId, Reason, Write};
 use raft_sim::{Event, EventKind, MessageId, Timeline};
 
-use crate::explain::decision::Decision;
+use crate::explain::decision::{Decision, requested_again};
 use crate::explain::flight::{between_servers, short_text};
 
 /// Describes an event as precisely as possible, using its cause and the state of the cluster right after it.
@@ -29,6 +29,10 @@ pub(super) fn event_text(timeline: &Timeline, event: &Event, cause: Option<&Even
         EventKind::WriteDurable { seq } => {
             let issued = cause.filter(|cause| matches!(cause.kind, EventKind::WriteIssued { .. }));
             issued.and_then(|issued| durable(server, &timeline.write_issued(issued, *seq)?))
+        }
+        EventKind::Because(Reason::VotesAskedAgain { servers }) => {
+            let is_pre_vote = timeline.is_pre_candidate_after(event);
+            is_pre_vote.map(|is_pre_vote| requested_again(server, *servers, is_pre_vote))
         }
         _ => None,
     };
