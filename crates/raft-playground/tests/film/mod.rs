@@ -294,6 +294,13 @@ fn the_log_table_agrees_with_the_ring_in_every_frame() {
                 (node.log().last_index().0, node.commit_index().0)
             );
         }
+        let in_table: Vec<u64> = drawn
+            .logs
+            .iter()
+            .map(raft_playground::model::LogRow::last_index)
+            .collect();
+        let in_ring: Vec<u64> = drawn.activity.tails.iter().map(|tail| tail.last_index).collect();
+        assert_eq!(in_table, in_ring);
     }
 }
 
