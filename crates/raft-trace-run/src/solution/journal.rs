@@ -127,6 +127,14 @@ impl Journal {
         life
     }
 
+    /// The value that a field had once the server had started, in the life that includes `at_us`.
+    pub(crate) fn restored(&self, server: usize, at_us: u64, kind: Field) -> Option<i64> {
+        let life = self.life(server, at_us);
+        let started_us = life.first()?.us;
+        let at_start = life.iter().rfind(|write| write.kind == kind && write.us == started_us);
+        at_start.map(|write| write.new)
+    }
+
     /// The server's writes between the start before `at_us` and the next crash.
     pub(crate) fn life(&self, server: usize, at_us: u64) -> Vec<&Write> {
         let mut life: Vec<&Write> = Vec::new();

@@ -43,7 +43,19 @@ pub(super) fn lowered_term(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Pr
 pub(super) fn unsaved_vote(inquiry: Inquiry<'_>, clues: &Clues<'_>) -> Option<Proof> {
     let votes = DoubleVote::find(inquiry, clues).filter(|votes| votes.has_restart)?;
     let unsaved = inquiry.run.journal.unsaved(votes.server, votes.first_us);
-    let vote = unsaved.into_iter().rfind(|write| votes.stores_first_vote(write))?;
+    let vote = unsaved.iter().copied().rfind(|write| votes.stores_first_vote(write))?;
+    // If the server also comes back without the term that it did save, saving the vote would have changed nothing.
+    let journal = &inquiry.run.journal;
+    let is_term = |write: &&Write| write.kind == Field::Term;
+    let unsaved_term = unsaved.iter().copied().find(is_term).map(|write| write.old);
+    let saved_term = unsaved_term.or_else(|| votes.life.iter().copied().rfind(is_term).map(|write| write.new));
+    let restored_term = journal.restored(votes.server, votes.second_us, Field::Term);
+    if restored_term
+        .zip(saved_term)
+        .is_some_and(|(restored, saved)| restored < saved)
+    {
+        return None;
+    }
     let proof = Proof::new(Cause::Breaks(Rule::PersistVote), Place::of_write(vote));
     Some(proof.with_evidence(vote.us, texts::never_saved(inquiry.name(votes.first.event))))
 }

@@ -25,6 +25,15 @@ planted! {
         marked_line: "rf.votedFor, reply.Success =",
     }
 
+    /// The vote is unsaved too, but saving it would not help: the restart forgets the saved term as well.
+    unsaved_vote_is_not_blamed_for_a_forgotten_term_in_a_lab: Polling {
+        "raft.go": "rf.persist() // the vote" => "",
+        "raft.go": "rf.snapshot = persister.ReadSnapshot()"
+            => "if rf.last() == 0 {\nrf.term, rf.votedFor = 0, -1\n}\nrf.snapshot = persister.ReadSnapshot()",
+    } unknown {
+        mentions: ["voted twice"],
+    }
+
     vote_not_restored_in_a_lab: TinyKv {
         "raft.go": "return &RawNode{r}, err" => "r.Vote = 0\nreturn &RawNode{r}, err",
     } proven {
