@@ -39,7 +39,7 @@ jobs:
       - if: github.ref == 'refs/heads/main'
         name: Give the tested site and package the public address
         run: |
-          address="https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
+          address="$(sh .github/page-address.sh)"
           cargo xtask site --no-build --page "$address"
           cargo xtask package --no-build --page "$address"
       - if: github.ref == 'refs/heads/main'

@@ -86,7 +86,7 @@ jobs:
       - uses: ./.github/actions/dist
       - name: Build the archive, with links to the page that `publish` deploys
         run: |
-          export RAFT_TRACE_PAGE_URL="https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
+          export RAFT_TRACE_PAGE_URL="$(sh .github/page-address.sh)"
           dist build --artifacts local --target "$TARGET" --output-format json > manifest.json
           mv manifest.json "target/distrib/$TARGET-dist-manifest.json"
       - uses: actions/upload-artifact@v7
@@ -134,6 +134,9 @@ jobs:
     env:
       RAFT_TRACE_DOWNLOAD_URL: http://127.0.0.1:8000
     steps:
+      - uses: actions/checkout@v6
+        with:
+          sparse-checkout: .github
       - uses: actions/download-artifact@v8
         with:
           pattern: "{archive-*,installers}"
@@ -159,7 +162,7 @@ jobs:
         run: |
           echo '{"t":0,"server":"S1","role":"leader","term":1}' > trace.jsonl
           raft-trace trace.jsonl --html report.html
-          raft-trace link trace.jsonl | grep -F "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/#trace="
+          raft-trace link trace.jsonl | grep -F "$(sh .github/page-address.sh)#trace="
       # The runner has the DLL, so starting the command proves nothing.
       - if: runner.os == 'Windows'
         name: Check that the command needs no Visual C++ runtime
