@@ -126,7 +126,7 @@ before(async () => {
 /** Starts an X server without a screen, and returns its display's name. */
 async function startDisplay() {
   // The X server prints its display number once it is ready.
-  const screen = startProcess("Xvfb", ["-displayfd", "3", "-screen", "0", "1280x800x24"], {
+  const screen = startProcess("Xvfb", ["-displayfd", "3", "-screen", "0", "1920x1080x24"], {
     stdio: ["ignore", "ignore", "ignore", "pipe"],
   });
   const [number] = await once(screen.stdio[3], "data");
@@ -366,3 +366,68 @@ test("in WebKit a clip is a GIF that loads as an image", async () => {
   });
   assert.deepEqual(await waitInPage(() => globalThis.clip), { type: "image/gif", width: 320, isDrawn: true });
 });
+
+/** The window position at these shares of an element's size, found by hit testing, which no zoom can mislead. */
+function pointIn({ shadowRoot }, selector, shareX, shareY) {
+  const hits = [];
+  for (let y = 0; y < innerHeight; y += 4) {
+    for (let x = 0; x < innerWidth; x += 8) {
+      if (shadowRoot.elementFromPoint(x, y)?.closest(selector)) hits.push([x, y]);
+    }
+  }
+  const along = (axis, share) => {
+    const values = hits.map((hit) => hit[axis]);
+    return Math.round(Math.min(...values) * (1 - share) + Math.max(...values) * share);
+  };
+  return hits.length > 0 && { x: along(0, shareX), y: along(1, shareY) };
+}
+
+function drag(from, to = from) {
+  const move = (point) => ({ type: "pointerMove", duration: 0, ...point });
+  const actions = [move(from), { type: "pointerDown", button: 0 }, move(to), { type: "pointerUp", button: 0 }];
+  return callDriver("POST", `/session/${session}/actions`, {
+    actions: [{ type: "pointer", id: "mouse", parameters: { pointerType: "mouse" }, actions }],
+  });
+}
+
+const ENLARGEMENTS = {
+  "lecture mode": ({ shadowRoot }) => {
+    // Full screen needs a window manager.
+    Element.prototype.requestFullscreen = async () => {};
+    const key = new KeyboardEvent("keydown", { key: "f", bubbles: true, composed: true });
+    shadowRoot.querySelector(".playground").dispatchEvent(key);
+  },
+  "a large font": ({ shadowRoot }) => {
+    // A browser's font setting reaches the playground as this size.
+    shadowRoot.querySelector(".mount").style.fontSize = "22px";
+    document.body.style.paddingRight = "1px";
+  },
+};
+
+for (const [name, enlarge] of Object.entries(ENLARGEMENTS)) {
+  test(`in WebKit with ${name}, a seek and a partition line land under the pointer`, async () => {
+    await callDriver("POST", `/session/${session}/window/rect`, { x: 0, y: 0, width: 1920, height: 1080 });
+    await openPage("index.html?seed=7");
+    await runInPage((playground) => void (playground.pause(), playground.seek(2_000_000)));
+    await runInPage(enlarge);
+    await waitInPage(({ shadowRoot }) => {
+      for (let box = shadowRoot.querySelector(".lanes"); box; box = box.parentElement) {
+        if (getComputedStyle(box).zoom > 1.2) return true;
+      }
+      return false;
+    });
+
+    const spanUs = await runInPage(({ shadowRoot }) => shadowRoot.querySelector(".lanes").ariaValueMax * 1_000);
+    await drag(await waitInPage(pointIn, ".lanes", 0.1, 0.5));
+    const nowUs = await waitInPage((playground) => playground.snapshot().nowUs < 2e6 && playground.snapshot().nowUs);
+    assert.ok(Math.abs(nowUs / spanUs - 0.1) < 0.02, `${nowUs} of ${spanUs}`);
+
+    // S1 is at the top of the ring. A level line between it and its neighbors cuts it off alone.
+    const first = await waitInPage(pointIn, '[data-server="1"]', 0.5, 1);
+    const second = await waitInPage(pointIn, '[data-server="2"]', 0.5, 0);
+    const y = Math.round((first.y + second.y) / 2);
+    const reach = Math.round((second.x - first.x) * 0.6);
+    await drag({ x: first.x - reach, y }, { x: first.x + reach, y });
+    await waitInPage(({ shadowRoot }) => /S1 \| S2 S3 S4 S5|S2 S3 S4 S5 \| S1/.test(shadowRoot.textContent));
+  });
+}

@@ -64,22 +64,22 @@ pub(crate) fn scroll_to_stage(root: &Element) {
     let Some(stage) = dom::find(&panel, "[aria-current], li:last-child") else {
         return;
     };
-    let bottom_of = |selector| dom::find(&panel, selector).map_or(0.0, |part| part.get_bounding_client_rect().bottom());
+    let bottom_of = |selector| dom::find(&panel, selector).map_or(0.0, |part| dom::bounds(&part).bottom());
 
     let has_next_stage = stage.get_attribute("aria-current").is_some();
     if !has_next_stage {
         // If space is tight, the write's outcome takes priority over its stages.
         panel.set_scroll_top(0);
-        let room = panel.get_bounding_client_rect().bottom() - bottom_of(".fate");
+        let room = dom::bounds(&panel).bottom() - bottom_of(".fate");
         if room < ROOM_PX_MIN * dom::scale(&panel) {
             return;
         }
     }
 
-    let hidden_below = stage.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
+    let hidden_below = dom::bounds(&stage).bottom() - dom::bounds(&panel).bottom();
     // The sticky parts at the top would cover the stage.
     let top = f64::max(bottom_of(".heading"), bottom_of(".fate"));
-    let hidden_above = top - stage.get_bounding_client_rect().top();
+    let hidden_above = top - dom::bounds(&stage).top();
     let distance = if hidden_below > 0.0 {
         round_to_stage(&panel, top, hidden_below + MARGIN_PX)
     } else {
@@ -95,7 +95,7 @@ fn round_to_stage(panel: &Element, top: f64, distance: f64) -> f64 {
         return distance;
     };
     let stages = (0..stages.length()).filter_map(|index| stages.item(index)?.dyn_into::<Element>().ok());
-    let mut offsets = stages.map(|stage| stage.get_bounding_client_rect().top() - top - GAP_PX);
+    let mut offsets = stages.map(|stage| dom::bounds(&stage).top() - top - GAP_PX);
     offsets.find(|&offset| offset >= distance).unwrap_or(distance)
 }
 

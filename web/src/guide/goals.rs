@@ -62,7 +62,7 @@ pub(crate) fn scroll_to_open_goal(root: &Element) {
         panel.set_scroll_top(0);
         return;
     };
-    let overflow_px = goal.get_bounding_client_rect().bottom() - panel.get_bounding_client_rect().bottom();
+    let overflow_px = dom::bounds(&goal).bottom() - dom::bounds(&panel).bottom();
     dom::scroll_down(&panel, overflow_px.max(0.0).ceil());
 }
 

@@ -83,7 +83,7 @@ pub(super) fn scroll_focus_into_view(root: &Element) {
         return;
     };
 
-    let bounds_of = |selector: &str| Some(dom::find(&scroller, selector)?.get_bounding_client_rect());
+    let bounds_of = |selector: &str| Some(dom::bounds(&dom::find(&scroller, selector)?));
     // Measure the column header: Yew renders the headers first, and the entries are misaligned until their rows follow.
     let column = bounds_of(&format!("th[data-column='{index}']"));
     let (Some(row_heading), Some(column), Some(state)) = (bounds_of(".corner"), column, bounds_of("th.state")) else {
@@ -93,7 +93,7 @@ pub(super) fn scroll_focus_into_view(root: &Element) {
     let right_edge = if state.width() > 0.0 {
         state.left()
     } else {
-        scroller.get_bounding_client_rect().right()
+        dom::bounds(&scroller).right()
     };
 
     let covered_left = row_heading.right() - column.left();

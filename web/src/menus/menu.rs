@@ -121,7 +121,7 @@ pub(crate) fn open(opener: &Element, at: Option<(f64, f64)>) {
     };
     // `None` if the opener is a button. `data-from` is then empty.
     let server = opener.get_attribute("data-server");
-    let bounds = opener.get_bounding_client_rect();
+    let bounds = dom::bounds(opener);
     let (x, y) = at.unwrap_or((
         bounds.left() + bounds.width() / 2.0,
         bounds.top() + bounds.height() / 2.0,
@@ -149,7 +149,7 @@ fn move_to(menu: &HtmlElement, x: f64, y: f64) {
     // If the window's size is unknown, treat it as unlimited.
     let size = |size: Result<wasm_bindgen::JsValue, _>| size.ok().and_then(|size| size.as_f64()).unwrap_or(f64::MAX);
     let (width, height) = (size(window.inner_width()), size(window.inner_height()));
-    let menu_rect = menu.get_bounding_client_rect();
+    let menu_rect = dom::bounds(menu);
     // Not `clamp`, because the bounds cross if the menu does not fit.
     let keep_in_window = |at: f64, length: f64, room: f64| at.min(room - MARGIN - length).max(MARGIN);
     let left = keep_in_window(x, menu_rect.width(), width);

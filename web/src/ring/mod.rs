@@ -27,6 +27,7 @@ use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::ui::dom;
 use crate::ui::{Intent, Part, PartitionGesture, Ui};
 
 #[derive(PartialEq)]
@@ -142,7 +143,7 @@ pub(crate) fn upper_layers(props: &UpperLayers) -> Html {
 
 /// An element's bounding box, in window coordinates.
 fn area_of(element: &Element) -> Rect {
-    let area = element.get_bounding_client_rect();
+    let area = dom::bounds(element);
     Rect::new(area.left(), area.top(), area.width(), area.height())
 }
 

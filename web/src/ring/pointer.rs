@@ -25,7 +25,7 @@ pub(crate) fn view((): &()) -> Html {
 /// Positions the dot in percent, which lecture mode's zoom does not affect.
 fn follow(event: &PointerEvent) {
     let Some(layer) = dom::target(event) else { return };
-    let area = layer.get_bounding_client_rect();
+    let area = dom::bounds(&layer);
     let x = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
     let y = (f64::from(event.client_y()) - area.top()) / area.height().max(1.0);
     let style = layer.unchecked_into::<HtmlElement>().style();

@@ -51,7 +51,7 @@ pub(crate) fn scroll_to_comparison(root: &Element) {
         (find(".comparison"), find(".branches"), find(".branches > .heading"))
     {
         // The heading sticks to the top and would cover the column names.
-        let below = comparison.get_bounding_client_rect().top() - heading.get_bounding_client_rect().bottom();
+        let below = dom::bounds(&comparison).top() - dom::bounds(&heading).bottom();
         dom::scroll_down(&panel, below);
     }
 }

@@ -52,8 +52,8 @@ fn scroll_to_lifeline(scroller: &Element, server: u64) {
     let Some(head) = dom::find(scroller, &format!("[data-lifeline='{server}']")) else {
         return;
     };
-    let head = head.get_bounding_client_rect();
-    let viewport = scroller.get_bounding_client_rect();
+    let head = dom::bounds(&head);
+    let viewport = dom::bounds(scroller);
     if head.left() < viewport.left() || head.right() > viewport.right() {
         let distance = f64::midpoint(head.left(), head.right()) - f64::midpoint(viewport.left(), viewport.right());
         scroller.set_scroll_left(scroller.scroll_left() + (distance / dom::scale(scroller)) as i32);
@@ -65,9 +65,9 @@ fn scroll_to_selected(scroller: &Element) {
     let (Some(row), Some(heads)) = (dom::find(scroller, ".row.selected"), dom::find(scroller, ".heads")) else {
         return;
     };
-    let row = row.get_bounding_client_rect();
-    let top = heads.get_bounding_client_rect().bottom();
-    let bottom = scroller.get_bounding_client_rect().bottom();
+    let row = dom::bounds(&row);
+    let top = dom::bounds(&heads).bottom();
+    let bottom = dom::bounds(scroller).bottom();
     if row.top() < top || row.bottom() > bottom {
         dom::scroll_down(
             scroller,

@@ -41,7 +41,7 @@ pub(super) fn seek_to_pointer(lanes: &[Lane], marks: &Rc<[Mark]>, span_us: u64, 
     let sender = ui.clone();
     ui.on_some(move |event: PointerEvent| {
         let slider = slider_of(&event)?;
-        let area = slider.get_bounding_client_rect();
+        let area = dom::bounds(&slider);
         let x_fraction = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
         show_time_under_pointer(&slider, x_fraction, span_us, sender.locale);
 
@@ -63,7 +63,7 @@ pub(super) fn seek_to_pointer(lanes: &[Lane], marks: &Rc<[Mark]>, span_us: u64, 
 
 /// The server whose lane is under the pointer, or `NO_SERVER` below the last lane.
 fn server_under_pointer(slider: &Element, event: &PointerEvent, servers: &[u64]) -> Option<u64> {
-    let lanes = dom::find(slider, ".past")?.get_bounding_client_rect();
+    let lanes = dom::bounds(&dom::find(slider, ".past")?);
     // The style sheet scales the lanes, so their height has to be measured.
     let y_fraction = (f64::from(event.client_y()) - lanes.top()) / lanes.height().max(1.0);
     let row = y_fraction * servers.len() as f64;

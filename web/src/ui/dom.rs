@@ -1,7 +1,9 @@
 //! Shorthands for common DOM operations.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, FocusOptions, HtmlElement, KeyboardEvent, MouseEvent, Node, ShadowRoot};
+use web_sys::{DomRect, Element, Event, FocusOptions, HtmlElement, KeyboardEvent, MouseEvent, Node, ShadowRoot};
+
+use super::zoom;
 
 pub(crate) fn target(event: &Event) -> Option<Element> {
     target_as(event)
@@ -32,10 +34,22 @@ pub(crate) fn layout_size(element: &Element) -> (f64, f64) {
     length("width").zip(length("height")).unwrap_or_default()
 }
 
+/// An element's bounding box in window pixels. Use this instead of `get_bounding_client_rect`; see `zoom.rs`.
+pub(crate) fn bounds(element: &Element) -> DomRect {
+    let area = element.get_bounding_client_rect();
+    if let Some(zoom) = zoom::missing_from_bounds(element) {
+        area.set_x(area.x() * zoom);
+        area.set_y(area.y() * zoom);
+        area.set_width(area.width() * zoom);
+        area.set_height(area.height() * zoom);
+    }
+    area
+}
+
 /// The size of an element's CSS pixel in window pixels, which are the unit of pointer positions and bounding boxes. It
 /// includes our own zoom and any transform on the host page, such as a slide's.
 pub(crate) fn scale(element: &Element) -> f64 {
-    let scale = element.get_bounding_client_rect().width() / layout_size(element).0;
+    let scale = bounds(element).width() / layout_size(element).0;
     // A hidden element has no width, so the quotient is not a usable number.
     if scale.is_normal() { scale } else { 1.0 }
 }

@@ -12,6 +12,7 @@ pub(crate) mod recycled_keys;
 pub(crate) mod solved;
 pub(crate) mod storage;
 pub(crate) mod translation;
+mod zoom;
 
 use playground_text::{Locale, Text};
 use yew::{Callback, Html, MouseEvent, html};
