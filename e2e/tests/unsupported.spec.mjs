@@ -24,6 +24,11 @@ const REMOVALS = {
   },
   popovers: () => delete HTMLElement.prototype.showPopover,
   WebAssembly: () => delete globalThis.WebAssembly,
+  "WebAssembly SIMD": () => {
+    const V128 = 0x7b;
+    const { validate } = WebAssembly;
+    WebAssembly.validate = (bytes) => !bytes.includes(V128) && validate(bytes);
+  },
 };
 
 async function expectNotice(container) {

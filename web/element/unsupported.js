@@ -15,6 +15,9 @@ const PANEL_STYLE = `
   border: 1px solid #b0201a; border-radius: 10px; background: #fff; color: #1a1d24;
   font: 15px/1.5 system-ui, sans-serif; visibility: inherit`;
 
+// The smallest module that needs SIMD, as the program does: its header, and one function type that returns a `v128`.
+const SIMD_MODULE = new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0, 1, 5, 1, 96, 0, 1, 123]);
+
 // Server-side rendering runs this module without `customElements`.
 if (typeof customElements !== "undefined" && !isSupported()) {
   for (const name of ["raft-playground", "raft-experiment"]) {
@@ -29,7 +32,7 @@ function isSupported() {
       "adoptedStyleSheets" in ShadowRoot.prototype &&
       "popover" in HTMLElement.prototype &&
       "showPopover" in HTMLElement.prototype &&
-      typeof WebAssembly === "object" &&
+      WebAssembly.validate(SIMD_MODULE) &&
       typeof OffscreenCanvas === "function" &&
       ["selector(:has(a))", "(container-type: size)"].every((feature) => CSS.supports(feature))
     );
