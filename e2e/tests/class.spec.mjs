@@ -214,6 +214,18 @@ function dropFile(page, bytes) {
   }, bytes);
 }
 
+isolated("a survey's export with JSON in its header is a class list", async ({ page }) => {
+  const header = ["Q1,Q3", "Your name,Paste your link", '"{""ImportId"":""QID1""}","{""ImportId"":""QID3""}"'];
+  const { host } = await Playground.open(page, "index.html");
+  await dropFile(page, [...header, `Ann,${ONE_MOVE}`, `Bo,${TWO_MOVES}`].join("\n"));
+  const rows = host.getByRole("dialog").locator("tbody tr", { hasText: t("class.solved") });
+  await expect(rows).toContainText(["Ann", "Bo"]);
+
+  // While the list is open, a file is for it, even if it looks like a trace.
+  await dropFile(page, `Name,"server",Link\nCy,S1,${ONE_MOVE}`);
+  await expect(rows).toContainText(["Cy"]);
+});
+
 isolated("the teacher sees and changes the columns that identify a student", async ({ page }) => {
   const { host } = await Playground.open(page, "index.html#class");
   const dialog = host.getByRole("dialog");

@@ -186,3 +186,36 @@ isolated("no style depends on a `text-decoration` with several values, which Saf
   );
   expect(found).toEqual([]);
 });
+
+isolated("`autoplay` plays from a step and from a shared moment", async ({ page }) => {
+  const [paused] = await openHost(page, elementHtml());
+  const state = await paused.call("getState");
+  const starts = [`state="${state}"`, 'example="split-vote" step="1"'];
+  const body = starts.map((start) => `<raft-playground loading="eager" autoplay ${start}></raft-playground>`);
+  for (const playground of await openHost(page, body.join(""))) {
+    const { nowUs } = await playground.snapshot();
+    await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThan(nowUs);
+  }
+});
+
+isolated(
+  "a carousel sees no drag on the timeline or the ring, and a modal no Escape that closes a menu",
+  async ({ page }) => {
+    const [playground] = await openHost(page, elementHtml('show="all"'));
+    await page.evaluate(() => {
+      globalThis.seen = [];
+      for (const type of ["pointerdown", "mousedown", "keydown"])
+        addEventListener(type, () => globalThis.seen.push(type));
+    });
+    await playground.slider().click();
+    await playground.host.locator(".ring").click({ position: { x: 30, y: 100 } });
+    expect(await page.evaluate(() => globalThis.seen)).toEqual([]);
+
+    await playground.host.locator("[popovertarget=partition]").focus();
+    await page.keyboard.press("Enter");
+    await expect(playground.host.locator(":popover-open")).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(playground.host.locator(":popover-open")).toHaveCount(0);
+    expect(await page.evaluate(() => globalThis.seen)).toEqual([]);
+  },
+);

@@ -267,7 +267,7 @@ test("a configured folder from another build does not prompt a reload", async ({
   );
   await site.open("app.html");
   await expect(page.getByRole("alert")).toContainText(
-    inOrder("copy all of the playground files", t("loading.try_again")),
+    inOrder(t("loading.try_again"), "copy all of the playground files"),
   );
 });
 

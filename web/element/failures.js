@@ -4,13 +4,15 @@ import loadingTexts from "texts:loading";
 
 import { LoadError } from "./loader.js";
 import { panicTexts } from "./program.js";
+import { lastLink, startFresh } from "./reloads.js";
 import { fileTag, wordsOf } from "./words.js";
 
 /**
  * @typedef {object} Failure
  * @property {string[]} lines The explanation for the reader.
  * @property {string} reason The technical cause.
- * @property {{ label: string, onClick: () => void }} button
+ * @property {{ label: string, onClick: () => void }[]} buttons
+ * @property {{ label: string, href: string }} [link]
  */
 
 // The files without which the program cannot start.
@@ -39,16 +41,22 @@ export function describeLoadFailure(reason, lang, retry) {
   if (needed.length) console.error(`<raft-playground> is blocked by this page. It needs ${needed.join("; ")}`);
 
   if (reason instanceof LoadError && reason.isOutdated) {
-    return { lines: [words("outdated")], reason: String(reason), button: reloadButton(words("reload")) };
+    return { lines: [words("outdated")], reason: String(reason), buttons: [reloadButton(words("reload"))] };
   }
   const button = { label: words("try_again"), onClick: retry };
-  return { lines: [words("not_loaded"), ...needed], reason: String(reason), button };
+  return { lines: [words("not_loaded"), ...needed], reason: String(reason), buttons: [button] };
 }
 
-/** @type {(reason: string, lang: string) => Failure} */
-export function describePanic(reason, lang) {
-  const [headline, help, reload] = panicTexts[fileTag(lang)] ?? Object.values(panicTexts)[0];
-  return { lines: [headline, help], reason, button: reloadButton(reload) };
+/**
+ * Describes a crash. A reload restores the full page's state, and perhaps the fault, so it also offers a way out.
+ * @type {(reason: string, lang: string, isPage: boolean) => Failure}
+ */
+export function describePanic(reason, lang, isPage) {
+  const [headline, help, reload, fresh, report] = panicTexts[fileTag(lang)] ?? Object.values(panicTexts)[0];
+  const failure = { lines: [headline, help], reason, buttons: [reloadButton(reload)] };
+  if (!isPage) return failure;
+  failure.buttons.push({ label: fresh, onClick: startFresh });
+  return { ...failure, link: { label: report, href: lastLink() } };
 }
 
 /** @param {string} label */

@@ -33,11 +33,12 @@ export async function openFile(file, opener) {
   // The program decodes the bytes, and calls either `scenario` or `other` with the text.
   return opener.openShortFile({
     bytes,
+    isClassList: opener.isClassListOpen,
     decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
     scenario: (text) => opener.openScenario(text),
     other(text, encoding) {
       // Each of these opens the text and returns true if it recognizes the format.
-      if (openTraceLink(text, opener)) return;
+      if (!opener.isClassListOpen && openTraceLink(text, opener)) return;
       if (opener.tryOpenClassList({ text, guessed: encoding ? { bytes, encoding } : undefined })) return;
       if (opener.tryOpenLink(text)) return;
       openAsTrace();

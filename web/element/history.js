@@ -33,7 +33,7 @@ function loadVisits() {
 export const storedVisit = () => loadVisits().find(([name]) => name === currentEntry)?.[1] ?? "";
 
 /** @param {string} visit what the current entry shows; empty if it cannot be restored */
-function storeVisit(visit) {
+export function storeVisit(visit) {
   const others = loadVisits().filter(([name]) => name !== currentEntry);
   try {
     sessionStorage.setItem(STORAGE_KEY, JSON.stringify([...others, [currentEntry, visit]].slice(-ENTRIES_MAX)));

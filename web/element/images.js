@@ -8,6 +8,7 @@ import { waitForHydration } from "./hydration.js";
 import { sizeIn, sourceIn } from "./image-file.js";
 import { percentDecode } from "./link-parser.js";
 import { LiveImage, waitUntilLoaded, waitUntilShown } from "./live-image.js";
+import { panicMessage, programStopped } from "./program.js";
 import { watchReadingPosition } from "./reading-position.js";
 
 // A figure's file is named like `a.raft.svg`. Site generators may inline it as a `data:` URL, or rename it, as in
@@ -29,6 +30,7 @@ const warnings = new Set();
 export function watchImages() {
   if (!globalThis.document) return;
   watchReadingPosition();
+  programStopped.then(() => figures.forEach(removeFigure));
   const nearbyObserver = new IntersectionObserver(replaceNearbyImages, { rootMargin: "100% 0px" });
   const changes = new MutationObserver((records) => followChanges(records, nearbyObserver));
   changes.observe(document, { childList: true, subtree: true, attributeFilter: ["src"] });
@@ -89,7 +91,7 @@ function imagesIn(node) {
  */
 async function replaceWithFigure(image) {
   const holder = holderOf(image);
-  if ([...figures].some((figure) => figure.holder === holder)) return;
+  if (panicMessage || [...figures].some((figure) => figure.holder === holder)) return;
 
   // A site that restores a saved copy of its page has also copied an earlier figure.
   if (holder.previousElementSibling?.matches(".raft-figure")) holder.previousElementSibling.remove();

@@ -20,5 +20,7 @@ function stopOwnKey(event) {
   if (key === "Tab") return;
   const presses = PRESS.test(key) && isIn("button, a, summary");
   const scrolls = SCROLL.test(key) && isIn(".scroller");
-  if (isIn(TAKES_ALL_KEYS) || presses || scrolls) event.stopPropagation();
+  // The focus can still be on the menu's button.
+  const closesMenu = key === "Escape" && /** @type {Element} */ (event.currentTarget).querySelector(":popover-open");
+  if (isIn(TAKES_ALL_KEYS) || presses || scrolls || closesMenu) event.stopPropagation();
 }

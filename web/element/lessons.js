@@ -1,21 +1,15 @@
-// Watches the URL, the element's attributes and the page's life cycle on behalf of the WebAssembly program
-// (`visits.rs`), in order to:
+// Watches the URL and the element's attributes on behalf of the WebAssembly program (`visits.rs`), in order to:
 //
 // - Open lessons. A lesson is a teacher's list of examples, puzzles and recordings, encoded in a link. The full page
-//   finds that link in its URL, and an embedded playground in its attributes.
-// - Save the full page's state (a "visit") when the reader leaves, and restore it after a reload, Back or Forward.
+//   finds that link in its URL, and an embedded playground in its attributes. A restored visit has its own lesson.
 // - Follow a link to one of an article's embedded playgrounds (`&figure=2`).
 
 import { isLinkedFigure } from "./address.js";
-import { entryName, storedVisit } from "./history.js";
+import { keepSavingVisit, restoreVisit } from "./reloads.js";
 import { instances } from "./sheets.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 
-// The storage key for the name of the browser history entry that the reader left last. The program's latest saved visit
-// belongs to that entry. The URL is only a fallback for the name, because a playing example can change the URL after a
-// reload has begun.
-const LEFT_AT_KEY = "raft-playground-left-at";
 // The attributes that can hold a link.
 const LINK_ATTRIBUTES = ["state", "example", "puzzle"];
 // A link's fields for a lesson, and for a student's name and answer.
@@ -71,16 +65,7 @@ export function attachLessonListeners(instance) {
  * @param {Lifecycle} instance
  */
 function handleArrival(instance) {
-  const hasReturned = Boolean(arrivalUrl) && isReloadOrBackForward();
-  if (hasReturned && isLastLeftEntry()) {
-    // Without an argument, the program restores the visit that it saved last.
-    instance.playground?.restoreVisit();
-  } else if (hasReturned && storedVisit()) {
-    // This is an older history entry, whose visit `history.js` has kept.
-    instance.playground?.restoreVisit(storedVisit());
-  } else {
-    openLessonIfAny(instance, arrivalUrl ?? "");
-  }
+  if (arrivalUrl && !restoreVisit(instance, arrivalUrl)) openLessonIfAny(instance, arrivalUrl);
   arrivalUrl = "";
 }
 
@@ -93,7 +78,7 @@ function openLessonIfAny({ opener }, link) {
 const linkInAttributes = (element) => LINK_ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");
 
 /**
- * Opens the lesson in each new URL, and stores the visit when the reader leaves.
+ * Opens the lesson in each new URL, and keeps the visit saved.
  * @param {Lifecycle} instance
  */
 function watchFullPage(instance) {
@@ -101,35 +86,7 @@ function watchFullPage(instance) {
   addEventListener("hashchange", ({ newURL }) => {
     if (element.isConnected) instance.opener.openLesson(newURL);
   });
-  const saveVisit = () => {
-    if (element.isConnected) instance.playground?.storeVisit();
-    try {
-      sessionStorage.setItem(LEFT_AT_KEY, entryName() ?? location.href);
-    } catch {
-      // A sandboxed page has no storage, so nothing is saved.
-    }
-  };
-  addEventListener("pagehide", saveVisit);
-  // A browser can discard a hidden tab without firing `pagehide`.
-  document.addEventListener("visibilitychange", () => {
-    if (document.hidden) saveVisit();
-  });
-}
-
-function isReloadOrBackForward() {
-  const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-  return navigation?.type !== "navigate";
-}
-
-/** Whether this is the history entry at which the tab last left a playground. */
-function isLastLeftEntry() {
-  try {
-    const leftAt = sessionStorage.getItem(LEFT_AT_KEY);
-    // Older releases always stored the URL.
-    return leftAt === entryName() || leftAt === arrivalUrl;
-  } catch {
-    return false;
-  }
+  keepSavingVisit(instance);
 }
 
 /**

@@ -19,6 +19,7 @@ import { isLinkedFigure, linkedExample } from "./address.js";
 import { ATTRIBUTES } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
 import { watchScale } from "./canvas-scale.js";
+import { keepDragsInside } from "./drags.js";
 import { describeLoadFailure, describePanic } from "./failures.js";
 import { attachPageListeners } from "./full-page.js";
 import { keepKeysInside } from "./keys.js";
@@ -216,6 +217,7 @@ export class Lifecycle {
       if (this.element.isConnected) this.#startPlayground(web);
       else this.#stage = "idle";
     } catch (reason) {
+      if (panicMessage) return;
       // The browser reports Content Security Policy violations a little later.
       await new Promise((resolve) => setTimeout(resolve));
       this.#fail(describeLoadFailure(reason, this.locale.lang, () => this.#retry()));
@@ -279,6 +281,7 @@ export class Lifecycle {
   /** @param {HTMLElement} mount */
   #prepareMount(mount) {
     keepKeysInside(mount);
+    keepDragsInside(mount);
     allowTranslation(mount);
 
     // The folder that `raft-playground copy` writes lacks the tutorial and its service worker.
@@ -330,6 +333,7 @@ export class Lifecycle {
     this.#reveal();
     this.#stage = "ready";
     attachLessonListeners(this);
+    if (panicMessage) return;
 
     for (const act of this.detachedState?.pendingCalls ?? []) act();
     this.detachedState = undefined;
@@ -405,18 +409,21 @@ export class Lifecycle {
    */
   onPanic(reason) {
     this.playground = undefined;
-    this.#fail(describePanic(reason, this.locale.lang));
+    // Only a new program can open another link, or the entry that Back leads to.
+    if (this.isPage) addEventListener("popstate", () => location.reload());
+    this.#fail(describePanic(reason, this.locale.lang, this.isPage));
   }
 
   /**
    * Reports a failure to the reader in a panel, and to scripts through `ready` and `raft-error`.
    * @param {import("./failures.js").Failure} failure
    */
-  #fail({ lines, reason, button }) {
+  #fail(failure) {
+    const { lines, reason } = failure;
     this.#stage = "failed";
     this.#failedAt = performance.now();
     this.mount?.remove();
-    this.shadow.showFailure([...lines, reason], button.label, button.onClick);
+    this.shadow.showFailure(failure);
     this.#reject(new Error(reason));
     this.dispatch("error", { message: [...lines, reason].join(" ") });
   }

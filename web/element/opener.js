@@ -230,10 +230,14 @@ export class Opener {
     else if (isStill && playground?.snapshot().playing) playground.change("step", "1");
 
     const at = element.getAttribute("at");
-    if (!at) return;
-    const hasMoved = playground?.change("at", at);
-    // Otherwise an example would keep playing to its next caption.
-    if (hasMoved && !element.hasAttribute("autoplay")) playground?.pause();
+    const hasMoved = at && playground?.change("at", at);
+    if (!element.hasAttribute("autoplay")) {
+      // Otherwise an example would keep playing to its next caption.
+      if (hasMoved) playground?.pause();
+    } else if (!isPage && (step || element.hasAttribute("state"))) {
+      // A step and a shared moment open paused. The full page always has `autoplay`, so there they stay paused.
+      if (!matchMedia("(prefers-reduced-motion: reduce)").matches) playground?.play();
+    }
   }
 
   /**
@@ -289,19 +293,19 @@ export class Opener {
     this.#instance.playground?.openClass();
   }
 
+  get isClassListOpen() {
+    return Boolean(this.#instance.mount?.querySelector("dialog.class[open]"));
+  }
+
   /**
-   * Opens a text as a class list if it has several links, or the same link on several lines. While the class list is
-   * open, one link among several lines is enough. Returns whether it did.
+   * Opens a text as a class list if that is open already, or if the text has several links, or the same link on several
+   * lines. Returns whether it did.
    * @param {import("./web.js").ClassFile} file
    */
   tryOpenClassList(file) {
     const lines = repairLink(file.text).split(/[\r\n]/);
     const links = lines.flatMap((line) => [...new Set(line.match(LINK_FRAGMENT))]);
-
-    const isListOpen = this.#instance.mount?.querySelector("dialog.class[open]");
-    const hasSeveralLines = lines.filter((line) => line.trim()).length > 1;
-    const linksMin = isListOpen && hasSeveralLines ? 1 : 2;
-    if (links.length < linksMin) return false;
+    if (!file.text || (!this.isClassListOpen && links.length < 2)) return false;
 
     this.#instance.whenReady(() => openClass(this.#instance, file));
     return true;

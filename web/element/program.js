@@ -9,7 +9,7 @@ import { beforeRender } from "./translation.js";
 /** @type {Promise<Web> | undefined} */
 let program;
 /**
- * The panic message, if the program has crashed. Nothing starts after that.
+ * The cause, if the program has crashed. Nothing starts after that.
  * @type {string | undefined}
  */
 export let panicMessage;
@@ -23,6 +23,11 @@ export const panicTexts = {};
 let resolveProgramRequested;
 /** Resolves once any element has asked for the program. */
 export const programRequested = new Promise((resolve) => (resolveProgramRequested = resolve));
+
+/** @type {(value?: unknown) => void} */
+let resolveProgramStopped;
+/** Resolves if the program crashes. */
+export const programStopped = new Promise((resolve) => (resolveProgramStopped = resolve));
 
 export function loadProgram() {
   resolveProgramRequested();
@@ -43,12 +48,36 @@ async function instantiateProgram() {
   setRules(styles.default);
   await web.default({ module_or_path: wasm });
   web.onRender(beforeRender);
-  // All elements share the memory, which a panic leaves inconsistent.
-  web.onPanic((reason) => {
-    panicMessage = reason;
-    for (const instance of instances) instance.onPanic(reason);
-  });
+  web.onPanic(stopProgram);
+  watchForTraps(web);
   return web;
+}
+
+/**
+ * Stops all elements, because they share the memory, which a panic or a trap leaves inconsistent.
+ * @param {string} reason
+ */
+export function stopProgram(reason) {
+  // Any later fault is a consequence of the first.
+  if (panicMessage) return;
+  panicMessage = reason;
+  for (const instance of instances) instance.onPanic(reason);
+  resolveProgramStopped();
+}
+
+/**
+ * Treats a trap, such as an access outside the memory, like a panic. It reaches the page as an uncaught error.
+ * @param {Web} web
+ */
+function watchForTraps(web) {
+  const idlePosition = web.stackPosition();
+  const check = (/** @type {unknown} */ error) => {
+    // The host page may run WebAssembly of its own, whose traps leave our stack alone.
+    if (error instanceof WebAssembly.RuntimeError && web.stackPosition() !== idlePosition) stopProgram(String(error));
+  };
+  // The command line runs the program without a window.
+  globalThis.addEventListener?.("error", ({ error }) => check(error));
+  globalThis.addEventListener?.("unhandledrejection", ({ reason }) => check(reason));
 }
 
 /**

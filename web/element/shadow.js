@@ -133,15 +133,18 @@ export class Shadow {
 
   /**
    * Shows an error panel above the fallback.
-   * @param {string[]} lines
-   * @param {string} buttonLabel
-   * @param {() => void} onclick
+   * @param {import("./failures.js").Failure} failure
    */
-  showFailure(lines, buttonLabel, onclick) {
+  showFailure({ lines, reason, buttons, link }) {
     const panel = createBox("failure");
     panel.setAttribute("role", "alert");
-    panel.append(...lines.map((textContent) => Object.assign(document.createElement("p"), { textContent })));
-    panel.append(Object.assign(document.createElement("button"), { textContent: buttonLabel, onclick }));
+    const add = (/** @type {string} */ tag, /** @type {object} */ properties) =>
+      panel.append(Object.assign(document.createElement(tag), properties));
+    for (const textContent of lines) add("p", { textContent });
+    for (const { label, onClick } of buttons) add("button", { textContent: label, onclick: onClick });
+    if (link) add("a", { textContent: link.label, href: link.href, target: "_blank" });
+    // The cause can be a whole stack trace, so it comes last.
+    add("p", { textContent: reason, className: "cause" });
     this.#root.replaceChildren(panel, this.#slot);
   }
 }

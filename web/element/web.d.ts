@@ -13,6 +13,7 @@ export function installTexts(lang: string, table: string): void;
 export function stoppedWords(lang: string): string[];
 
 export function onPanic(stopped: (reason: string) => void): void;
+export function stackPosition(): number;
 /** `before` is called before each component renders, and must not call the program. */
 export function onRender(before: () => void): void;
 
@@ -201,6 +202,8 @@ export interface ShortFile {
   bytes: Uint8Array;
   /** The label of the file's most likely encoding, if it is not Unicode. */
   guess: string;
+  /** Whether the class list is open, so that any text is meant for it. */
+  isClassList: boolean;
   /** Decodes the file. Throws if it is not valid in that encoding. */
   decode(label: string): string;
   scenario(text: string): unknown;

@@ -48,9 +48,11 @@ crate::texts! {
     examples_not_loaded = "The examples could not be loaded.", "示例加载失败。";
     try_again = "Try again", "重试";
     stopped = "The playground has stopped.", "演练场停止运行了。";
-    stopped_help = "This is a bug in the playground, not something you did. Reload the page to continue.", "这是程序的错误，与你的操作无关。请重新加载页面。";
+    stopped_help = "This is a bug in the playground, not something you did. Reload the page to continue.", "这是程序的错误，与你的操作无关。重新加载页面即可继续。";
     outdated = "The playground has been updated. Reload the page to continue.", "演练场已更新，请重新加载页面。";
     reload = "Reload", "重新加载";
+    start_fresh = "Start with a new cluster", "改用新集群";
+    report_link = "If it happens again, put this link in a bug report", "如果再次出现，请在报告问题时附上这个链接";
 
     // Commands, scripts and files.
     bad_at(given: &str) = "“{given}” is not a valid time: use a value such as 520 ms, 1.5 s, or 520000 (microseconds).",

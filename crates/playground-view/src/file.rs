@@ -5,6 +5,7 @@ use raft_scenario::{Decoder, Scenario, decode};
 
 /// The JSON fields that name the server in a trace's events.
 const TRACE_FIELDS: [&str; 2] = ["\"server\"", "\"nid\""];
+const LINK_MARKS: [&str; 3] = ["#puzzle=", "#example=", "#v1."];
 /// What gives away an RTF, PDF or Word file.
 const DOCUMENT_MARKS: [&str; 3] = ["{\\rtf", "%PDF-", "word/document"];
 /// Control characters from the signatures of ZIP and gzip files.
@@ -21,6 +22,17 @@ pub enum OpenedFile {
 }
 
 impl OpenedFile {
+    /// Like [`OpenedFile::identify`], for a file that was dropped on the class list: any text is `Other`.
+    pub fn as_text(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<(OpenedFile, Option<String>), Text> {
+        match decode(bytes, decoder, guess) {
+            Ok(decoded) if !decoded.text.contains(ARCHIVE_MARKS) => Ok((
+                OpenedFile::Other(decoded.text),
+                decoded.is_guess.then_some(decoded.encoding),
+            )),
+            _ => OpenedFile::identify(bytes, decoder, guess),
+        }
+    }
+
     /// Identifies a file, and also returns its encoding if that had to be guessed. Fails if a scenario or a document
     /// cannot be decoded. `guess` is the encoding to try if the bytes do not reveal theirs.
     pub fn identify(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<(OpenedFile, Option<String>), Text> {
@@ -36,6 +48,8 @@ impl OpenedFile {
         };
 
         let has_trace_events = TRACE_FIELDS.iter().any(|field| text.contains(field));
+        // A survey tool's export can have JSON in its header.
+        let has_links = LINK_MARKS.iter().any(|mark| text.contains(mark));
         let is_document = DOCUMENT_MARKS.iter().any(|mark| text.contains(mark));
 
         // The strongest evidence comes first.
@@ -47,7 +61,7 @@ impl OpenedFile {
             // Probably a scenario that was saved in the wrong format or encoding. `why` tells its author so.
             Err(why) if is_document || Scenario::is_meant(&text) => return Err(problems::bad_file(why)),
             // The file is JSON or binary, so let the trace reader diagnose it.
-            _ if text.contains(ARCHIVE_MARKS) || text.contains("{\"") => OpenedFile::Trace,
+            _ if text.contains(ARCHIVE_MARKS) || (text.contains("{\"") && !has_links) => OpenedFile::Trace,
             _ => OpenedFile::Other(text),
         };
         Ok((file, guessed_encoding))

@@ -14,7 +14,13 @@ use super::job::JobRunner;
 pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
     let bytes = property(&file, "bytes").unchecked_into::<Uint8Array>().to_vec();
     let likely_encoding = property(&file, "guess").as_string().unwrap_or_default();
-    let identified = OpenedFile::identify(
+    let is_class_list = property(&file, "isClassList").is_truthy();
+    let identify = if is_class_list {
+        OpenedFile::as_text
+    } else {
+        OpenedFile::identify
+    };
+    let identified = identify(
         &bytes,
         &|encoding, _| call_method(&file, "decode", encoding)?.as_string(),
         &likely_encoding,

@@ -1,5 +1,5 @@
-//! Handles the page events that `lessons.js` and `history.js` report: opening a link, leaving the page, reloading it,
-//! and going back and forward.
+//! Handles the page events that `lessons.js`, `reloads.js` and `history.js` report: opening a link, leaving the page,
+//! reloading it, and going back and forward.
 //!
 //! A [`Visit`] is what the page shows, serialized as text. It is kept in session storage for a reload, and in the
 //! browser's history for Back and Forward. Its `target` is the open recording, example or puzzle. Its `home` is the

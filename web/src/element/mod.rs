@@ -63,9 +63,15 @@ pub fn install_texts(tag: &str, table: &str) {
 #[wasm_bindgen(js_name = stoppedWords)]
 pub fn stopped_words(tag: &str) -> Vec<String> {
     let lang = Lang::from_tag(tag).unwrap_or_default();
-    [problems::stopped(), problems::stopped_help(), problems::reload()]
-        .map(|text| text.text(lang))
-        .into()
+    [
+        problems::stopped(),
+        problems::stopped_help(),
+        problems::reload(),
+        problems::start_fresh(),
+        problems::report_link(),
+    ]
+    .map(|text| text.text(lang))
+    .into()
 }
 
 /// Sets the function that receives a panic's message. All playgrounds on the page share the program, so a panic stops
@@ -78,6 +84,13 @@ pub fn on_panic(stopped: js_sys::Function) {
             let _ = stopped.call1(&JsValue::NULL, &panic.to_string().into());
         }
     }));
+}
+
+/// The position of the program's stack. A trap abandons its frames, so afterward this differs from its usual value.
+#[wasm_bindgen(js_name = stackPosition)]
+pub fn stack_position() -> usize {
+    let local = 0_u8;
+    std::ptr::from_ref(std::hint::black_box(&local)).addr()
 }
 
 /// Sets the function that is called before each component renders.

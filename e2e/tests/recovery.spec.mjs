@@ -1,0 +1,124 @@
+// If the program stops or the tab crashes, the reader is told why and loses nothing.
+
+import { script as SCRIPT } from "../manual.mjs";
+import { t } from "../texts.mjs";
+import { serveHost } from "./hosts.mjs";
+import { expect, isolated as test, Playground } from "./playground.mjs";
+import { imageOf } from "./posters.mjs";
+
+const CAUSE = "memory access out of bounds";
+
+test.beforeEach(async ({ page, watch }) => {
+  watch.expects(/out of bounds|unreachable|panicked|RuntimeError/);
+  // The program calls this function while it draws or plays.
+  await page.addInitScript((cause) => {
+    const { requestAnimationFrame: request } = globalThis;
+    globalThis.requestAnimationFrame = (callback) => {
+      if (sessionStorage.getItem("trap") && /wasm/.test(new Error().stack)) throw new WebAssembly.RuntimeError(cause);
+      return request(callback);
+    };
+  }, CAUSE);
+});
+
+const setTrap = (page, isSet) => page.evaluate((value) => sessionStorage.setItem("trap", value), isSet ? "yes" : "");
+
+/** Crashes S1 in a puzzle, and waits until the page has saved that. */
+async function makeMove(page) {
+  const playground = await Playground.open(page, "index.html#puzzle=next-in-line");
+  await playground.shape(1).click();
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+  await page.waitForFunction(() => sessionStorage.getItem("raft-playground-open-at"));
+  return playground;
+}
+
+async function trapDuringPlayback(page, playground) {
+  await setTrap(page, true);
+  await playground.host.locator(".play").click();
+  await expect(playground.host.getByRole("alert")).toContainText(CAUSE);
+}
+
+test("after a trap, the page names it and a reload restores the puzzle's move", async ({ page }) => {
+  const playground = await makeMove(page);
+  await playground.call("pause");
+  await page.evaluate(() => addEventListener("raft-error", ({ detail }) => (globalThis.reported = detail.message)));
+  await trapDuringPlayback(page, playground);
+  expect(await page.evaluate(() => globalThis.reported)).toContain(CAUSE);
+
+  await setTrap(page, false);
+  await playground.button(t("problems.reload")).click();
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+  await expect(page).toHaveURL(/#puzzle=next-in-line/);
+});
+
+test("a fault that repeats offers a link and a new cluster", async ({ page }) => {
+  const playground = await makeMove(page);
+  await playground.call("pause");
+  await trapDuringPlayback(page, playground);
+  await page.reload();
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+  await trapDuringPlayback(page, playground);
+  await expect(playground.host.getByRole("link", { name: t("problems.report_link") })).toHaveAttribute("href", /#v1\./);
+
+  await setTrap(page, false);
+  await playground.button(t("problems.start_fresh")).click();
+  await expect(playground.shapes()).toHaveCount(5);
+  await expect(playground.label(1)).not.toContainText(t("ring.crashed"));
+  await expect(page).not.toHaveURL(/#/);
+
+  await page.goBack();
+  await expect(playground.label(1), "Back returns to the move").toContainText(t("ring.crashed"));
+});
+
+test("a stopped page opens the next link", async ({ page }) => {
+  const playground = await makeMove(page);
+  await playground.call("pause");
+  await trapDuringPlayback(page, playground);
+  await setTrap(page, false);
+  await page.evaluate(() => (location.hash = "example=partition"));
+  await expect(playground.shapes()).toHaveCount(5);
+  await playground.ready();
+  await expect.poll(async () => (await playground.snapshot()).example?.id).toBe("partition");
+});
+
+test("a trap in the host page's own WebAssembly stops nothing", async ({ page }) => {
+  const playground = await Playground.openWithLeader(page);
+  await page.evaluate((cause) => reportError(new WebAssembly.RuntimeError(cause)), CAUSE);
+  await playground.shape(2).click();
+  await expect(playground.label(2)).toContainText(t("ring.crashed"));
+});
+
+/** Leaves the page as a crash does: without `pagehide`, and without the state of its history entry. */
+async function reloadAsAfterCrash(page) {
+  await page.evaluate(() => {
+    Storage.prototype.setItem = Storage.prototype.removeItem = () => {};
+    history.replaceState(null, "");
+  });
+  await page.reload();
+}
+
+test("a reload restores the move after the tab has crashed, but not into a second crash", async ({ page }) => {
+  const playground = await makeMove(page);
+  await reloadAsAfterCrash(page);
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+
+  await page.evaluate(() => sessionStorage.setItem("raft-playground-restoring", "true"));
+  await reloadAsAfterCrash(page);
+  await expect(playground.button(t("problems.start_fresh"))).toBeVisible();
+  await playground.button(t("problems.reload")).click();
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+});
+
+test("after a trap, an article's figures return to their images", async ({ page }) => {
+  const body = imageOf(SCRIPT);
+  await page.route("**/a.raft.svg", (route) => route.fulfill({ contentType: "image/svg+xml", body }));
+  await serveHost(page, '<img src="a.raft.svg" alt="one"><img src="a.raft.svg" alt="two">');
+  await page.goto("host.html");
+  await expect(page.locator("raft-playground")).toHaveCount(2);
+  const playground = new Playground(page.locator("raft-playground").first());
+  await playground.ready();
+
+  await setTrap(page, true);
+  await playground.host.evaluate((element) => void setTimeout(() => element.play()));
+  await expect(page.locator("raft-playground")).toHaveCount(0);
+  for (const name of ["one", "two"]) await expect(page.getByRole("img", { name })).toBeVisible();
+});
