@@ -9,6 +9,7 @@
 //! the cluster and the results. A failed expectation or instruction is noted, and the script continues.
 
 mod captions;
+mod checkpoint;
 mod cluster;
 mod messages;
 mod opening;

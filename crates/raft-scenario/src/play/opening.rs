@@ -10,8 +10,8 @@
 use raft_core::Node;
 use raft_sim::{Config, World};
 
-use super::runner::ScriptRunner;
-use super::waiting::Checkpoint;
+use super::checkpoint::Checkpoint;
+use super::runner::{RunningOpening, ScriptRunner};
 use crate::opening::{Opening, WAIT_US_MAX};
 use crate::tally::Epoch;
 use crate::{Block, Condition, Defeat, FailureKind, ServerSelector, ServerState, When};
@@ -19,26 +19,7 @@ use crate::{Block, Condition, Defeat, FailureKind, ServerSelector, ServerState, 
 /// How often a campaign that has led nowhere is repeated.
 const RETRIES_MAX: u32 = 6;
 
-#[derive(Debug)]
-pub(super) struct RunningOpening {
-    pub(super) plan: Opening,
-    /// The state at the start of the current wait.
-    checkpoint: Option<Box<Checkpoint>>,
-    retries: u32,
-    /// While waiting out a threat to the winner: the block that waited for its victory.
-    victory: Option<Block>,
-}
-
 impl RunningOpening {
-    pub(super) fn new(plan: Opening) -> RunningOpening {
-        RunningOpening {
-            plan,
-            checkpoint: None,
-            retries: 0,
-            victory: None,
-        }
-    }
-
     /// How long to let the last campaign run before the next one, or `None` if another one would not help.
     fn next_retry_us(&mut self, world: &World) -> Option<u64> {
         let leader = self.plan.leader;
@@ -65,16 +46,17 @@ impl RunningOpening {
 }
 
 impl ScriptRunner {
-    pub(super) fn begin_opening_wait(&mut self) {
-        self.opening.as_mut().expect("the opening is running").checkpoint = Some(self.save_checkpoint());
-    }
-
-    /// Ends one of the opening's `when`s, which began with `epoch`. Returns the blocks to run next.
-    pub(super) fn end_opening_wait(&mut self, block: &Block, conditions: &[Condition], epoch: Epoch) -> Vec<Block> {
+    /// Ends one of the opening's `when`s, which began with `checkpoint` and `epoch`. Returns the blocks to run next.
+    pub(super) fn end_opening_wait(
+        &mut self,
+        block: &Block,
+        conditions: &[Condition],
+        checkpoint: Checkpoint,
+        epoch: Epoch,
+    ) -> Vec<Block> {
         let is_met = self.holds(conditions, self.last_when_ended);
         let opening = self.opening.as_mut().expect("the opening is running");
         let plan = opening.plan.clone();
-        let checkpoint = opening.checkpoint.take().expect("the wait has begun");
 
         if let Some(victory) = opening.victory.take() {
             if is_met && self.world.leader() == Some(plan.leader) {
@@ -83,14 +65,14 @@ impl ScriptRunner {
                 return vec![plan.campaign(When::After(0)), victory];
             }
             // The leader and the other server never hear from each other.
-            self.restore(*checkpoint, epoch);
+            self.restore(checkpoint, epoch);
             self.end_opening();
             return Vec::new();
         }
         if !block.actions.is_empty() {
             // This block only waits for the moment of another campaign.
             if !is_met {
-                self.restore(*checkpoint, epoch);
+                self.restore(checkpoint, epoch);
             }
             return Vec::new();
         }
@@ -108,7 +90,7 @@ impl ScriptRunner {
                 return vec![plan.wait(When::Until(vec![condition]))];
             }
         } else if let Some(pause_us) = opening.next_retry_us(&self.world) {
-            self.restore(*checkpoint, epoch);
+            self.restore(checkpoint, epoch);
             return vec![plan.campaign(When::After(pause_us)), block.clone()];
         } else {
             let kind = FailureKind::NotElected(plan.leader, plan.defeat(&self.world));

@@ -13,13 +13,13 @@ use std::collections::BTreeMap;
 use playground_text::{Text, failures, hints, mistakes};
 use raft_core::{Instant, NodeId};
 
-use super::opening::RunningOpening;
 use crate::caption::{Lifeline, Stop};
 use crate::condition::Condition;
 use crate::ending::Endings;
 use crate::evaluate::Context;
 use crate::failure::{Failure, FailureKind};
 use crate::limits::{FAILURES_MAX, Limits};
+use crate::opening::Opening;
 use crate::refusal::expected_refusers;
 use crate::server_selector::ServerSelector;
 use crate::situation::{describe_servers, describe_situation};
@@ -40,6 +40,25 @@ pub(super) struct FaultRule {
     pub(super) filter: MessageFilter,
     /// Whether the rule ends after one message, as in "drop the next vote".
     pub(super) once: bool,
+}
+
+/// How far the opening has come. `opening.rs` advances it.
+#[derive(Debug)]
+pub(super) struct RunningOpening {
+    pub(super) plan: Opening,
+    pub(super) retries: u32,
+    /// While waiting out a threat to the winner: the block that waited for its victory.
+    pub(super) victory: Option<Block>,
+}
+
+impl RunningOpening {
+    pub(super) fn new(plan: Opening) -> RunningOpening {
+        RunningOpening {
+            plan,
+            retries: 0,
+            victory: None,
+        }
+    }
 }
 
 /// A question with choices, until the next caption answers it.

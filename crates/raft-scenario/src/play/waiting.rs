@@ -17,12 +17,11 @@
 //!
 //! The *opening* is the election that a `leader:` line asks for. Its blocks run before the author's.
 
-use raft_core::{Instant, NodeId};
-use raft_sim::World;
+use raft_core::Instant;
 
-use super::runner::{FaultRule, ScriptRunner};
-use crate::ending::Endings;
-use crate::tally::{Epoch, LatestState};
+use super::checkpoint::Checkpoint;
+use super::runner::ScriptRunner;
+use crate::tally::Epoch;
 use crate::{Block, Condition, FailureKind, Unknown, When};
 
 /// What a block waits for.
@@ -42,6 +41,8 @@ struct WaitForCondition {
     /// The cluster at the start of the wait, if the condition had come true while the previous `when` was waiting. If
     /// it does not come true again, the script continues from this state.
     checkpoint: Option<Box<Checkpoint>>,
+    /// During the opening, which can undo any of its waits: the cluster at the start of this one.
+    opening_checkpoint: Option<Box<Checkpoint>>,
 }
 
 impl Wait {
@@ -58,19 +59,6 @@ impl Wait {
             .as_ref()
             .is_some_and(|condition| condition.checkpoint.is_some())
     }
-}
-
-/// The state that is restored after a wait times out.
-#[derive(Debug)]
-pub(super) struct Checkpoint {
-    world: World,
-    latest: LatestState,
-    command_count: usize,
-    event_count: usize,
-    messages_seen: u64,
-    fault_rules: Vec<FaultRule>,
-    election_delays: Vec<(Instant, NodeId)>,
-    endings: Endings,
 }
 
 impl ScriptRunner {
@@ -100,9 +88,7 @@ impl ScriptRunner {
         for id in conditions.iter().flat_map(Condition::watched_servers) {
             self.watched_servers.entry(id).or_insert(block.line);
         }
-        if self.opening.is_some() {
-            self.begin_opening_wait();
-        }
+        let opening_checkpoint = self.opening.is_some().then(|| self.save_checkpoint());
         // What happened while the last `when` waited counts too, if it does not happen again.
         let was_met_earlier =
             !self.holds(conditions, self.last_when_ended) && self.holds(conditions, self.last_when_began);
@@ -113,6 +99,7 @@ impl ScriptRunner {
             condition: Some(WaitForCondition {
                 epoch: self.tally.begin_epoch(),
                 checkpoint,
+                opening_checkpoint,
             }),
         }
     }
@@ -150,12 +137,12 @@ impl ScriptRunner {
 
     /// Completes a wait once no more simulator steps are to run for it. Returns any blocks that the opening adds.
     pub(super) fn end_wait(&mut self, wait: Wait, block: &Block) -> Vec<Block> {
-        let (Some(condition_wait), When::Until(conditions)) = (wait.condition, &block.when) else {
+        let (Some(mut condition_wait), When::Until(conditions)) = (wait.condition, &block.when) else {
             self.end_timed_wait(wait.until);
             return Vec::new();
         };
-        let added = if self.opening.is_some() {
-            self.end_opening_wait(block, conditions, condition_wait.epoch)
+        let added = if let Some(checkpoint) = condition_wait.opening_checkpoint.take() {
+            self.end_opening_wait(block, conditions, *checkpoint, condition_wait.epoch)
         } else {
             self.end_wait_for_conditions(condition_wait, block, conditions, wait.until);
             Vec::new()
@@ -181,7 +168,7 @@ impl ScriptRunner {
         conditions: &[Condition],
         deadline: Instant,
     ) {
-        let WaitForCondition { epoch, checkpoint } = wait;
+        let WaitForCondition { epoch, checkpoint, .. } = wait;
         self.missed_line = None;
         if !self.holds(conditions, self.last_when_ended) {
             if let Some(checkpoint) = checkpoint {
@@ -206,30 +193,5 @@ impl ScriptRunner {
         };
         self.fail(block.line, &block.text, kind, conditions);
         self.missed_line = Some(block.line);
-    }
-
-    pub(super) fn save_checkpoint(&self) -> Box<Checkpoint> {
-        Box::new(Checkpoint {
-            world: self.world.clone(),
-            latest: self.tally.latest().clone(),
-            command_count: self.recording.commands.len(),
-            event_count: self.events.len(),
-            messages_seen: self.messages_seen,
-            fault_rules: self.fault_rules.clone(),
-            election_delays: self.election_delays.clone(),
-            endings: self.endings.clone(),
-        })
-    }
-
-    /// Undoes everything since the start of an epoch.
-    pub(super) fn restore(&mut self, checkpoint: Checkpoint, epoch: Epoch) {
-        self.tally.forget_since(epoch, checkpoint.latest);
-        self.world = checkpoint.world;
-        self.recording.commands.truncate(checkpoint.command_count);
-        self.events.truncate(checkpoint.event_count);
-        self.messages_seen = checkpoint.messages_seen;
-        self.fault_rules = checkpoint.fault_rules;
-        self.election_delays = checkpoint.election_delays;
-        self.endings = checkpoint.endings;
     }
 }
