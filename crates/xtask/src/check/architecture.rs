@@ -2,98 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::metadata::{Metadata, Package};
+use crate::metadata::Metadata;
 
-/// For each of our packages, the others on which it may depend, dev-dependencies included. Nothing may depend on `web`,
-/// `page-assets`, `page-bindings`, `raft-evidence` or `xtask`.
-const MAY_USE: &[(&str, &[&str])] = &[
-    ("raft-core", &[]),
-    ("raft-sim", &["raft-core"]),
-    (
-        "raft-scenario",
-        &["guess-encoding", "playground-text", "raft-core", "raft-sim"],
-    ),
-    ("guess-encoding", &[]),
-    ("playground-text", &[]),
-    ("command-text", &["playground-text"]),
-    (
-        "playground-model",
-        &["playground-text", "raft-core", "raft-scenario", "raft-sim"],
-    ),
-    (
-        "playground-view",
-        &[
-            "playground-model",
-            "playground-text",
-            "raft-core",
-            "raft-scenario",
-            "raft-sim",
-        ],
-    ),
+/// A package, another that must never be compiled into it, even indirectly, and why. Cargo itself rejects cycles.
+const NEVER_IN: &[(&str, &str, &str)] = &[
+    ("web", "command-text", "visitors would download the command's texts"),
+    ("web", "raft-experiments", "the experiments are a separate download"),
     (
         "playground-picture",
-        &["playground-model", "playground-text", "raft-core"],
+        "playground-view",
+        "the picture draws only the model",
     ),
-    (
-        "raft-playground",
-        &[
-            "guess-encoding",
-            "playground-model",
-            "playground-picture",
-            "playground-text",
-            "playground-view",
-            "raft-core",
-            "raft-scenario",
-            "raft-sim",
-            "raft-trace-check",
-        ],
-    ),
-    (
-        "raft-evidence",
-        &[
-            "playground-model",
-            "playground-text",
-            "playground-view",
-            "raft-core",
-            "raft-experiments",
-            "raft-scenario",
-            "raft-sim",
-        ],
-    ),
-    ("raft-experiments", &["raft-core", "raft-sim"]),
-    ("raft-trace-check", &["playground-text", "raft-core"]),
-    (
-        "raft-trace-report",
-        &["command-text", "playground-text", "raft-trace-check"],
-    ),
-    (
-        "raft-trace-run",
-        &[
-            "command-text",
-            "playground-text",
-            "raft-core",
-            "raft-sim",
-            "raft-trace-check",
-            "raft-trace-report",
-        ],
-    ),
-    (
-        "raft-trace",
-        &[
-            "command-text",
-            "playground-text",
-            "raft-core",
-            "raft-scenario",
-            "raft-sim",
-            "raft-trace-check",
-            "raft-trace-report",
-            "raft-trace-run",
-        ],
-    ),
-    ("page-assets", &["playground-text", "raft-playground", "raft-scenario"]),
-    ("page-bindings", &[]),
-    ("web", &["playground-text", "raft-playground"]),
-    ("xtask", &[]),
+    ("raft-trace-check", "raft-sim", "a trace is judged without a simulator"),
 ];
 
 /// Packages that are independent of any platform.
@@ -116,26 +36,18 @@ const CORE_MAY_USE: &[&str] = &[];
 const RANDOMNESS: &str = "getrandom";
 
 pub(super) fn problems(metadata: &Metadata) -> Vec<String> {
-    let mut problems: Vec<String> = metadata
-        .ours()
-        .flat_map(|package| forbidden_dependencies(package, metadata))
-        .collect();
+    let mut problems = forbidden_dependencies(metadata);
     problems.extend(unlisted_core_dependencies(metadata));
     problems.extend(uses_of_randomness(metadata));
     problems
 }
 
-/// Forbidden dependencies between our packages.
-fn forbidden_dependencies(package: &Package, metadata: &Metadata) -> Vec<String> {
-    let name = &package.name;
-    let Some((_, allowed)) = MAY_USE.iter().find(|(member, _)| member == name) else {
-        return vec![format!("`{name}` is missing from MAY_USE")];
-    };
-    let is_ours = |name: &str| metadata.ours().any(|package| package.name == name);
-    let dependencies = package.dependencies.iter().map(String::as_str);
-    let wrong = dependencies.filter(|name| is_ours(name) && !allowed.contains(name));
-    wrong
-        .map(|wrong| format!("`{name}` must not depend on `{wrong}`"))
+fn forbidden_dependencies(metadata: &Metadata) -> Vec<String> {
+    let broken = NEVER_IN
+        .iter()
+        .filter(|(package, other, _)| compiled_into(package, metadata).contains(*other));
+    broken
+        .map(|(package, other, why)| format!("`{other}` must not be compiled into `{package}`: {why}"))
         .collect()
 }
 
@@ -174,7 +86,7 @@ fn compiled_into(name: &str, metadata: &Metadata) -> BTreeSet<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::metadata::DependencyEdge;
+    use crate::metadata::{DependencyEdge, Package};
 
     /// Each line is a package and its dependencies, as in `raft-sim: raft-core, proptest*`. `*` marks a dev-dependency.
     fn workspace(lines: &[&str]) -> Metadata {
@@ -190,7 +102,7 @@ mod tests {
             metadata.packages.push(Package {
                 id: user.to_owned(),
                 name: user.to_owned(),
-                is_ours: MAY_USE.iter().any(|(name, _)| *name == user) || user == "unlisted",
+                is_ours: user.starts_with("raft-") || ["web", "xtask"].contains(&user),
                 dependencies: dependencies.collect(),
                 ..Package::default()
             });
@@ -215,7 +127,7 @@ mod tests {
     fn this_workspace_has_no_problems() {
         let metadata = Metadata::read().expect("cargo runs this test");
         assert_eq!(problems(&metadata), Vec::<String>::new());
-        for (name, _) in MAY_USE {
+        for name in NEVER_IN.iter().flat_map(|(package, other, _)| [package, other]) {
             assert!(
                 metadata.ours().any(|package| package.name == *name),
                 "{name} does not exist"
@@ -245,22 +157,10 @@ mod tests {
     #[test]
     fn forbidden_dependencies_are_reported() {
         check(
-            &["raft-core: raft-sim*", "raft-sim:"],
-            &["`raft-core` must not depend on `raft-sim`"],
+            &["web: raft-playground", "raft-playground: command-text", "command-text:"],
+            &["`command-text` must not be compiled into `web`"],
         );
-        check(
-            &["raft-sim: raft-evidence", "raft-evidence:"],
-            &["must not depend on `raft-evidence`"],
-        );
-        check(
-            &["xtask: raft-core", "raft-core:"],
-            &["`xtask` must not depend on `raft-core`"],
-        );
-        check(
-            &["web: raft-core", "raft-core:"],
-            &["`web` must not depend on `raft-core`"],
-        );
-        check(&["unlisted:"], &["missing from MAY_USE"]);
+        check(&["web: command-text*", "command-text:"], &[]);
     }
 
     #[test]
