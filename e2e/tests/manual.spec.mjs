@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-import { t } from "../texts.mjs";
+import { t, zh } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 
 const HOMEWORK = "http://localhost:8080/#puzzle=next-in-line";
@@ -31,39 +31,46 @@ async function expectCurrent(name, part, selector) {
   await expect(labels, "Run: cargo xtask screenshots").toHaveText(saved);
 }
 
-isolated("the manual shows the current page", async ({ page }) => {
-  const host = await open(page, "?seed=19", 760);
-  await host.evaluate((element) => {
-    element.pause();
-    element.seek(400_000);
-    element.write("x", "3");
-    element.seek(600_000);
-    element.crash(element.snapshot().leader);
-    element.seek(1_100_000);
-    element.write("y", "1");
-    element.seek(1_119_000);
-  });
-  await page.getByRole("tab", { name: t("controls.what_happened") }).click();
-  await expect(host).toContainText("nextIndex");
-  await expectCurrent("page", host, "header button, [role=tab], .actions > button");
-});
+const CHINESE_CLASS_LIST = CLASS_LIST.replace("Student ID,Name,Link", "学号,姓名,链接").replaceAll("Student ", "学生 ");
 
-isolated("the manual shows the current editor", async ({ page }) => {
-  const host = await open(page, "#figure", 620);
-  await host.locator(".image img").evaluate((image) => image.decode());
-  await expectCurrent("editor", host, "header button, .editor button, .cm-line");
-});
+for (const [lang, suffix, text, classList] of [
+  ["en", "", t, CLASS_LIST],
+  ["zh", ".zh", zh, CHINESE_CLASS_LIST],
+]) {
+  isolated(`the manual shows the current page in ${lang}`, async ({ page }) => {
+    const host = await open(page, `?seed=19&lang=${lang}`, 760);
+    await host.evaluate((element) => {
+      element.pause();
+      element.seek(400_000);
+      element.write("x", "3");
+      element.seek(600_000);
+      element.crash(element.snapshot().leader);
+      element.seek(1_100_000);
+      element.write("y", "1");
+      element.seek(1_119_000);
+    });
+    await page.getByRole("tab", { name: text("controls.what_happened") }).click();
+    await expect(host).toContainText("nextIndex");
+    await expectCurrent(`page${suffix}`, host, "header button, [role=tab], .actions > button");
+  });
+
+  isolated(`the manual shows the current editor in ${lang}`, async ({ page }) => {
+    const host = await open(page, `?lang=${lang}#figure`, 620);
+    await host.locator(".image img").evaluate((image) => image.decode());
+    await expectCurrent(`editor${suffix}`, host, "header button, .editor button, .cm-line");
+  });
+
+  isolated(`the manual shows the current class list in ${lang}`, async ({ page }) => {
+    const dialog = (await open(page, `?lang=${lang}#class`, 760)).getByRole("dialog");
+    await dialog.getByLabel(text("class.homework"), { exact: true }).fill(HOMEWORK);
+    await dialog.getByLabel(text("class.list")).fill(classList);
+    await expect(dialog).toContainText(text("class.total_solved", 2, 3));
+    await expectCurrent(`class-list${suffix}`, dialog, "button, tr");
+  });
+}
 
 isolated("the manual shows the current failure table", async ({ page }) => {
   const host = await open(page, "?zones=east:2+west:2+cloud:1@2,30,30&election-timeout=500&failure-table", 1060);
   const table = host.locator(".failures");
   await expectCurrent("failure-table", table, ".summary, button:not(tr *), tr");
-});
-
-isolated("the manual shows the current class list", async ({ page }) => {
-  const dialog = (await open(page, "#class", 760)).getByRole("dialog");
-  await dialog.getByLabel(t("class.homework"), { exact: true }).fill(HOMEWORK);
-  await dialog.getByLabel(t("class.list")).fill(CLASS_LIST);
-  await expect(dialog).toContainText(t("class.total_solved", 2, 3));
-  await expectCurrent("class-list", dialog, "button, tr");
 });

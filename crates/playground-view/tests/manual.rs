@@ -67,7 +67,9 @@ fn steps_cell(example: &Example) -> String {
 /// The first clauses of a caption, enough to recognize it.
 fn beginning(caption: &str) -> String {
     let caption = caption.replace('\n', " ");
-    let ends = [". ", ", ", ": "].iter().flat_map(|mark| caption.match_indices(mark));
+    let ends = [". ", "? ", "! ", ": "]
+        .iter()
+        .flat_map(|mark| caption.match_indices(mark));
     let end = ends
         .map(|(offset, _)| offset)
         .filter(|&end| end > CAPTION_BYTES_MIN)

@@ -62,3 +62,36 @@ fn the_examples_of_the_manual_are_understood() {
         }
     }
 }
+
+/// The lines of a page's code blocks, without what is translated: comments, titles, captions and images' descriptions.
+fn code_in(page: &str) -> Vec<&str> {
+    const PROSE: [(&str, &str); 2] = [("title:", "标题:"), ("say:", "说:")];
+    let lines = page.split("```").skip(1).step_by(2).flat_map(str::lines);
+    let code = lines.map(|line| {
+        let is_prose =
+            |(english, chinese): &(&str, &str)| [english, chinese].iter().any(|start| line.trim().starts_with(**start));
+        match (PROSE.into_iter().find(is_prose), line.split_once("](")) {
+            (Some((keyword, _)), _) => keyword,
+            (None, Some((_, image))) => image,
+            (None, None) => line.split(" # ").next().unwrap_or_default().trim_end(),
+        }
+    });
+    code.collect()
+}
+
+#[test]
+fn each_chinese_page_has_the_commands_and_scripts_of_its_twin() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let mut line_count = 0;
+    for path in ["README", "docs/using", "docs/first-figure", "docs/teaching"] {
+        let read = |suffix| std::fs::read_to_string(root.join(format!("{path}{suffix}.md"))).unwrap();
+        let (english, chinese) = (read(""), read(".zh"));
+        assert_eq!(code_in(&english), code_in(&chinese), "{path}");
+        line_count += code_in(&english).len();
+
+        let name = path.trim_start_matches("docs/");
+        assert_eq!(english.lines().nth(2), Some(&*format!("[中文]({name}.zh.md)")));
+        assert_eq!(chinese.lines().nth(2), Some(&*format!("[English]({name}.md)")));
+    }
+    assert!(line_count > 20, "{line_count}");
+}
