@@ -100,13 +100,13 @@ function addDataScripts() {
 
 /** Adds the main page and the sample pages that embed the playground. */
 async function addPages() {
-  for (const path of ["page/icon.svg", "article.html", "example.html"]) {
+  for (const path of ["documents/icon.svg", "article.html", "example.html"]) {
     addFile(basename(path), readFileSync(join(webFolder, path)));
   }
-  const articleSheets = [join(assetsFolder, "placeholder.css"), join(webFolder, "page/example.css")];
+  const articleSheets = [join(assetsFolder, "placeholder.css"), join(webFolder, "documents/example.css")];
   addFile("example.css", await joinSheets(articleSheets));
-  addFile("article.js", await bundle("page/article.js"));
-  addHashed("page.css", await joinSheets([join(webFolder, "page/page.css")]));
+  addFile("article.js", await bundle("documents/article.js"));
+  addHashed("page.css", await joinSheets([join(webFolder, "documents/page.css")]));
 
   // The `data-trunk` link is an instruction for Trunk, and means nothing to a browser.
   const index = takeInput("index.html").toString();
@@ -184,8 +184,8 @@ async function addExperiments() {
 /** Adds `embed.html`, which other sites show in an iframe, and the scripts for that. */
 async function addIframePage() {
   addFile("frame.js", await bundle("element/frame.js"));
-  addFile("embed.js", await bundle("page/embed.js", OLD_SYNTAX));
-  addFile("embed.css", await joinSheets([join(webFolder, "page/embed.css")]));
+  addFile("embed.js", await bundle("documents/embed.js", OLD_SYNTAX));
+  addFile("embed.css", await joinSheets([join(webFolder, "documents/embed.css")]));
   addHtml("embed.html", readFileSync(join(webFolder, "embed.html"), "utf8"));
 }
 

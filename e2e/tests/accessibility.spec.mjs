@@ -178,8 +178,8 @@ for (const lang of ["en", "zh-CN"]) {
 
       // On a phone, a menu opens the rules' tab.
       await playground.fromMenu(text("rules.rules"));
-      await playground.button(text("figure.open")).click();
-      await expect(playground.host.locator(".figure")).toBeVisible();
+      await playground.button(text("clauses.open")).click();
+      await expect(playground.host.locator(".rule-sheet")).toBeVisible();
       await expectSoundLayout("the rules");
     }
   });

@@ -60,7 +60,7 @@ export async function layoutProblems(element) {
 
     // What happens is told by a headline, or else by one of the panels.
     if (findVisible(".headline").length > 0) parts.push({ selector: ".headline", width: 200, height: 40 });
-    else parts.push({ selector: ".first-steps, .story, .figure, .logs, .sequence", width: 200, height: 60 });
+    else parts.push({ selector: ".first-steps, .story, .rule-sheet, .logs, .sequence", width: 200, height: 60 });
     return parts;
   }
 

@@ -6,7 +6,7 @@ import clipTexts from "texts:clip";
 import { download } from "../element/download.js";
 import { ImagesBlocked } from "../element/raster.js";
 import { wordsOf } from "../element/words.js";
-import { button, html } from "../experiments/dom.js";
+import { button, html } from "../element/dom.js";
 import { toGIF, toStrip } from "./files.js";
 import { Choices } from "./form.js";
 import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";

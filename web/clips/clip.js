@@ -6,7 +6,7 @@ import clipTexts from "texts:clip";
 
 import { keepOffline } from "../element/offline.js";
 import { wordsOf } from "../element/words.js";
-import { html } from "../experiments/dom.js";
+import { html } from "../element/dom.js";
 import { adoptSheet } from "../teaching/sheet.js";
 import { ClipContent } from "./clip-content.js";
 import css from "./clip.css";

@@ -11,7 +11,7 @@ import renderTexts from "texts:render";
 
 import { download } from "../element/download.js";
 import { wordsOf } from "../element/words.js";
-import { button, html } from "../experiments/dom.js";
+import { button, html } from "../element/dom.js";
 import { embedCode, scriptTag, sentenceTag } from "./embed-code.js";
 import { group, viewsOf } from "./form.js";
 import { ScriptImage } from "./image.js";

@@ -5,7 +5,7 @@
 //
 // Throughout, `kind` is "clip" for a GIF, and `words(key)` looks up a text in the user's language.
 
-import { html } from "../experiments/dom.js";
+import { html } from "../element/dom.js";
 
 /** @typedef {import("../element/web.js").ClipOptions} ClipOptions */
 /** @typedef {import("../element/words.js").Words} Words */
@@ -15,8 +15,6 @@ const CLIP_WIDTHS = ["480", "640", "960", "1280"];
 const STRIP_WIDTHS = ["680", "1100", "1600"];
 const DEFAULT_CLIP_WIDTH = "640";
 const DEFAULT_STRIP_WIDTH = "680";
-// The parts of the picture that can be left out, in the order of their checkboxes.
-const LAYERS = ["heartbeats", "replies", "timers", "logs", "clients", "links", "key", "progress"];
 
 export class Choices {
   element = html("form", { class: "choices-of-clip" });
@@ -24,7 +22,7 @@ export class Choices {
   #sliders;
   /** The simulated times at which the range can start or end. */
   #timesUs;
-  /** Those of `LAYERS` that the user can switch off in this export. */
+  /** The layers that the user can switch off in this export, in the order of their checkboxes. */
   #optionalLayers;
 
   /**
@@ -34,7 +32,7 @@ export class Choices {
    */
   constructor(clip, kind, words) {
     const { fromUs, toUs, theme, show, optional } = clip.defaults();
-    this.#optionalLayers = LAYERS.filter((layer) => optional.includes(layer));
+    this.#optionalLayers = optional;
 
     const moments = clip.choices();
     this.#timesUs = moments.map(([us]) => us);

@@ -2,7 +2,7 @@
 // Playback skips frames if it falls behind.
 
 import { imageOf } from "../element/raster.js";
-import { html } from "../experiments/dom.js";
+import { html } from "../element/dom.js";
 
 /** @typedef {{ frame(nth: number): string }} Frames */
 

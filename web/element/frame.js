@@ -1,4 +1,4 @@
-// Controls a playground in an iframe from the parent page. `web/page/embed.js` is the other end.
+// Controls a playground in an iframe from the parent page. `web/documents/embed.js` is the other end.
 //
 // The frame hands over a message port. Each call goes over that port with an ID, which its answer repeats. A message
 // with an `event` instead of an ID is one of the element's events.

@@ -2,7 +2,7 @@
 //
 // A control with "stops", the values that it can take, is a slider. Any other is a switch, whose value is 0 or 1.
 
-import { html } from "./dom.js";
+import { html } from "../element/dom.js";
 import { formatCount, formatTime } from "./numbers.js";
 
 /** @import { Control, Settings, Words } from "./types.js" */

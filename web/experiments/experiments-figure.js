@@ -13,7 +13,7 @@ import throughputTexts from "texts:throughput";
 import { LoadError } from "../element/loader.js";
 import { wordsOf } from "../element/words.js";
 import { Controls, attributeOf } from "./controls.js";
-import { button, html, renderMarkup, stripMarkup } from "./dom.js";
+import { button, html, renderMarkup, stripMarkup } from "../element/dom.js";
 import { downtime } from "./downtime.js";
 import { legend } from "./legend.js";
 import { Picker } from "./picker.js";

@@ -1,6 +1,7 @@
 // The legend of an experiment's chart. It credits the "published" curves, which come from the Raft paper's figure 16.
 
-import { html, svg } from "./dom.js";
+import { html } from "../element/dom.js";
+import { svg } from "./svg.js";
 
 /** @import { Experiment, Shape, Words } from "./types.js" */
 

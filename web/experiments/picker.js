@@ -4,7 +4,8 @@
 // the chart is a slider over one curve's points. The up and down arrows switch to another curve.
 
 import { Chart, NARROW_PX } from "./chart.js";
-import { html, svg } from "./dom.js";
+import { html } from "../element/dom.js";
+import { svg } from "./svg.js";
 
 /** @import { Plot, Point, Run } from "./types.js" */
 /** @typedef {{ run: Run, points: Point[] }} Curve */

@@ -1,7 +1,7 @@
 // Replays one simulated trial of a <raft-experiment>. The replay runs in the <raft-playground> that the experiment's
 // `for` attribute names, or else in a new one below the chart.
 
-import { button, html, renderMarkup } from "./dom.js";
+import { button, html, renderMarkup } from "../element/dom.js";
 
 /** @typedef {{ code: string, slowdown: number, caption: string }} Trial */
 

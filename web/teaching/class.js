@@ -7,7 +7,7 @@
 import classTexts from "texts:class";
 
 import { wordsOf } from "../element/words.js";
-import { html } from "../experiments/dom.js";
+import { html } from "../element/dom.js";
 import css from "./class.css";
 import { incidentalColumns, proposedColumns } from "./class/columns.js";
 import { linksIn } from "./class/links.js";

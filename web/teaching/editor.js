@@ -17,7 +17,7 @@ import { download } from "../element/download.js";
 import { keepOffline } from "../element/offline.js";
 import { pack, parseScenarioFile } from "../element/scenario.js";
 import { wordsOf } from "../element/words.js";
-import { button, html } from "../experiments/dom.js";
+import { button, html } from "../element/dom.js";
 import css from "./editor.css";
 import { loadOpenDraft, newDraft, setOpenDraft, storeDraft, storedDrafts, titleOf } from "./editor/drafts.js";
 import exampleEn from "./editor/example.en.raft";

@@ -1,6 +1,6 @@
 //! The summary of Raft's rules as an SVG image: groups of clauses under their headings, in two columns.
 
-use playground_model::figure::FIGURE;
+use playground_model::clauses::CLAUSE_GROUPS;
 use playground_text::{Locale, Text};
 
 use super::shape::Shape;
@@ -26,8 +26,8 @@ pub fn rules_still(colors: Colors, locale: Locale) -> Element {
     };
 
     for (groups, left) in [
-        (&FIGURE[..GROUPS_ON_LEFT], MARGIN),
-        (&FIGURE[GROUPS_ON_LEFT..], COLUMN_WIDTH),
+        (&CLAUSE_GROUPS[..GROUPS_ON_LEFT], MARGIN),
+        (&CLAUSE_GROUPS[GROUPS_ON_LEFT..], COLUMN_WIDTH),
     ] {
         let mut y = 0.0;
         for (heading, clauses) in groups {

@@ -71,7 +71,7 @@ crate::topics! {
     zones,
     rules,
     rule_off,
-    figure,
+    clauses,
     properties,
     help,
     undo,

@@ -21,7 +21,9 @@ const SCRIPT_FOLDERS: [&str; 5] = ["cli", "element", "teaching", "clips", "exper
 #[test]
 fn every_text_is_used() {
     let web = Path::new("../../web");
-    let scripts = SCRIPT_FOLDERS.map(|folder| scripts_in(&web.join(folder))).concat();
+    let mut scripts = SCRIPT_FOLDERS.map(|folder| scripts_in(&web.join(folder))).concat();
+    // The clip dialog labels the layers that the program lists.
+    scripts += &fs::read_to_string("../playground-model/src/layers.rs").expect("the layers are there");
     let mut unused = playground_text::unused(playground_text::names(), RUST_FOLDERS);
     unused.retain(|&(topic, name)| {
         let is_in_script = playground_text::SCRIPT_TOPICS.contains(&topic) && scripts.contains(&format!("\"{name}\""));

@@ -6,7 +6,7 @@
 //! Only events that a timeline always remembers are considered, so the result does not depend on how the cursor got
 //! there.
 
-use playground_model::figure::{Act, Clause, Light, Lights};
+use playground_model::clauses::{Act, Clause, Light, Lights};
 use raft_core::{ElectionStyle, Rules};
 use raft_sim::{Command, EventKind, Timeline};
 

@@ -3,9 +3,9 @@
 mod authoring;
 mod changes;
 mod claims;
+mod clauses;
 mod clips;
 mod controls;
-mod figure;
 mod film;
 mod formats;
 #[path = "../../raft-core/tests/limit/mod.rs"]

@@ -26,14 +26,14 @@ const LANGUAGES = {
     play: t("controls.play"),
     run: t("experiments.run"),
     shared: "they share S2.",
-    oneVote: startingWith(t("figure.one_vote")),
+    oneVote: startingWith(t("clauses.one_vote")),
   },
   zh: {
     file: "learn.zh.html",
     play: zh("controls.play"),
     run: zh("experiments.run"),
     shared: "都包含 S2。",
-    oneVote: startingWith(zh("figure.one_vote")),
+    oneVote: startingWith(zh("clauses.one_vote")),
   },
 };
 

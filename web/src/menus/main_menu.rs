@@ -1,6 +1,6 @@
 //! The main menu: ways to learn, the other menus, the page's appearance, and last the tools for teachers.
 
-use playground_text::{Text, cluster, controls, examples, figure, lesson, practice, rules, share};
+use playground_text::{Text, clauses, cluster, controls, examples, lesson, practice, rules, share};
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::session::{Action, TOUR_STEPS};
 use yew::prelude::*;
@@ -45,7 +45,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced
                 { submenu_item("share", NARROW_ONLY, &share::share(), Intent::OpenPopover, ui) }
                 { submenu_item("settings", NARROW_ONLY, &cluster::settings(), Intent::OpenPopover, ui) }
                 { submenu_item("rules", EVERYWHERE, &rules::rules(), Intent::OpenPopover, ui) }
-                { item(NARROW_ONLY, &figure::open(), None, Some(ui.click(Intent::Tab(Tab::Rules))), ui) }
+                { item(NARROW_ONLY, &clauses::open(), None, Some(ui.click(Intent::Tab(Tab::Rules))), ui) }
                 { control_item(NARROW_ONLY, &controls::other_language(), &LANGUAGE, ui) }
                 { control_item(EVERYWHERE, &theme, &THEME, ui) }
                 { item(EVERYWHERE, &speed, None, Some(ui.click(Action::ToggleConstantSpeed)), ui) }

@@ -1,7 +1,7 @@
 //! The contents of the header's rules menu, which has a switch for each rule of Raft that can be turned off. The open
 //! puzzle can forbid the switches; see [`limited`].
 
-use playground_text::{examples as example_words, figure, rules};
+use playground_text::{clauses, examples as example_words, rules};
 use raft_playground::model::cluster::ClusterSettings;
 use raft_playground::model::rules::{RULES, rule_texts};
 use raft_playground::session::{Action, Command, Rule};
@@ -45,7 +45,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 popovertargetaction="hide"
                 onclick={ui.click(Intent::Tab(Tab::Rules))}
             >
-                { figure::open().text(ui.locale) }
+                { clauses::open().text(ui.locale) }
             </button>
             { limited(why_not, ui.locale, switches) }
         </>

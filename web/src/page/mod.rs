@@ -401,7 +401,7 @@ impl Page<'_> {
                 Part::new(trace::violations, (open.clone(), self.ui.clone()))
             }
             Tab::Example => parts::guide::example_or_puzzle(self).unwrap_or_default(),
-            Tab::Rules => parts::guide::rules_figure(self).unwrap_or_default(),
+            Tab::Rules => parts::guide::clauses(self).unwrap_or_default(),
             Tab::Logs | Tab::Sequence | Tab::Script => Part::default(),
         }
     }

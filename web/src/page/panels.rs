@@ -5,8 +5,8 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use raft_playground::lesson::{HandIn, LessonProgress};
+use raft_playground::model::clauses::{Clause, Lights};
 use raft_playground::model::details::Details;
-use raft_playground::model::figure::{Clause, Lights};
 use raft_playground::model::{Scene, Sign};
 use web_sys::Element;
 

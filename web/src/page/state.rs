@@ -217,7 +217,7 @@ impl Appearance {
     }
 
     /// Whether the figure of the rules is visible while this tab is selected.
-    pub(crate) fn shows_rules_figure(&self, tab: Tab) -> bool {
+    pub(crate) fn shows_clauses(&self, tab: Tab) -> bool {
         self.show.has(PartSet::RULES) && (self.show != PartSet::ALL || tab == Tab::Rules)
     }
 

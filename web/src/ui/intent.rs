@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use raft_playground::layout::{Frame, Point};
-use raft_playground::model::figure::Clause;
+use raft_playground::model::clauses::Clause;
 use raft_playground::model::sequence_options::PictureKind;
 use raft_playground::session::Action;
 use web_sys::Element;

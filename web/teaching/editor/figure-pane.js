@@ -13,7 +13,7 @@ import { Preview } from "../../clips/preview.js";
 import { download } from "../../element/download.js";
 import { imageOf } from "../../element/raster.js";
 import { fileTag, wordsOf } from "../../element/words.js";
-import { button, html } from "../../experiments/dom.js";
+import { button, html } from "../../element/dom.js";
 
 /** @typedef {{ title: string, lang: string, canSave: boolean }} Details */
 

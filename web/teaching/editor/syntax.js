@@ -3,7 +3,7 @@
 import cheatSheetTexts from "texts:cheat_sheet";
 
 import { wordsOf } from "../../element/words.js";
-import { button, html } from "../../experiments/dom.js";
+import { button, html } from "../../element/dom.js";
 import { INDENT, STEP } from "./language.js";
 import sections from "./syntax.json";
 

@@ -5,7 +5,7 @@
 //!
 //! The constants in `source` are excerpts from `raft-core`. Those named `READS_…` show where it tests if a rule is on.
 
-use playground_model::figure::{Act, Clause};
+use playground_model::clauses::{Act, Clause};
 use playground_model::source::{self, Source};
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{EntriesRejection, Reason, Rule, VoteDenial};

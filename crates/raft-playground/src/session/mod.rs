@@ -76,7 +76,7 @@ pub use workbench::ReplacedCluster;
 pub use crate::director::Position;
 pub use playground_model::Action;
 
-use playground_model::figure::Lights;
+use playground_model::clauses::Lights;
 use playground_model::{Layers, MessageKind};
 use playground_text::Locale;
 use playground_view::{latest_kinds, lights};

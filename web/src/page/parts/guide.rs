@@ -11,7 +11,7 @@ use raft_playground::view::narration;
 
 use super::Page;
 use crate::guide::subtitle::Line;
-use crate::guide::{example, figure, first_steps, puzzle, story, tabs};
+use crate::guide::{example, first_steps, puzzle, rule_sheet, story, tabs};
 use crate::ui::Part;
 use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::solved::Solved;
@@ -114,10 +114,10 @@ pub(super) fn read_solved_puzzles(page: &Page) -> Solved {
     }
 }
 
-/// The figure of Raft's rules.
-pub(crate) fn rules_figure(page: &Page) -> Option<Part> {
+/// The summary of Raft's rules.
+pub(crate) fn clauses(page: &Page) -> Option<Part> {
     let practice = page.scene.practice.as_ref();
-    let props = figure::Props {
+    let props = rule_sheet::Props {
         lights: page.panels.lights.clone()?,
         cluster: page.scene.cluster.clone(),
         pointed: page.panels.pointed_clause,
@@ -126,7 +126,7 @@ pub(crate) fn rules_figure(page: &Page) -> Option<Part> {
         is_in_tab: page.appearance.show == PartSet::ALL,
         ui: page.ui.clone(),
     };
-    Some(Part::new(figure::view, props))
+    Some(Part::new(rule_sheet::view, props))
 }
 
 /// The indicator that says whether Raft's guarantees hold.

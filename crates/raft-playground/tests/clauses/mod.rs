@@ -1,4 +1,4 @@
-//! The rules figure: which clauses are lit, and which lines of the core it quotes.
+//! The Rules tab: which clauses are lit, and which lines of the core it quotes.
 //!
 //! The figure lists Raft's rules as clauses. A clause lights up for a while when a server follows it. If the user has
 //! switched its rule off, it lights up as missed instead. Each light quotes the lines of `raft-core` that it is about.
@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use raft_core::{NodeId, Rule, Term};
-use raft_playground::model::figure::{Act, Clause, FIGURE, Light, Lights};
+use raft_playground::model::clauses::{Act, CLAUSE_GROUPS, Clause, Light, Lights};
 use raft_playground::model::source::Source;
 use raft_playground::session::{Action, Command, Session};
 use raft_playground::view::lights;
@@ -16,7 +16,7 @@ use raft_scenario::included::all;
 use raft_sim::{Timeline, World};
 
 fn clauses() -> impl Iterator<Item = Clause> {
-    FIGURE.into_iter().flat_map(|(_, clauses)| clauses).copied()
+    CLAUSE_GROUPS.into_iter().flat_map(|(_, clauses)| clauses).copied()
 }
 
 /// Asserts that the quoted code really is at the stated line of `raft-core`.

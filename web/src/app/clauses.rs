@@ -1,4 +1,4 @@
-//! Updates the highlighted clauses while the figure of the rules is visible. The highlights are not part of the scene
+//! Updates the highlighted clauses while the Rules tab is visible. The highlights are not part of the scene
 //! because they fade over time and should cost nothing while hidden.
 
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use super::App;
 impl App {
     /// Returns whether the highlights have changed.
     pub(super) fn update_lights(&mut self) -> bool {
-        let is_shown = self.appearance.shows_rules_figure(self.panels.tab) && self.drawing.scene.trace.is_none();
+        let is_shown = self.appearance.shows_clauses(self.panels.tab) && self.drawing.scene.trace.is_none();
         let lights = is_shown.then(|| self.session.get_mut().lights());
         let has_changed = lights.as_ref() != self.panels.lights.as_deref();
         if has_changed {

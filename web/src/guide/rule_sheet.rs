@@ -10,9 +10,9 @@
 
 use std::rc::Rc;
 
-use playground_text::{Locale, Text, figure as words, story};
+use playground_text::{Locale, Text, clauses as words, story};
+use raft_playground::model::clauses::{CLAUSE_GROUPS, Clause, Light, Lights};
 use raft_playground::model::cluster::ClusterSettings;
-use raft_playground::model::figure::{Clause, FIGURE, Light, Lights};
 use raft_playground::model::rules::rule_texts;
 use raft_playground::model::source::Source;
 use raft_playground::session::{Action, Command};
@@ -49,10 +49,14 @@ pub(crate) fn view(props: &Props) -> Html {
         Part::new(clause_row, row_props).html()
     };
     html! {
-        <section class="figure" role={props.is_in_tab.then_some("tabpanel")} aria-label={words::title().text(locale)}>
+        <section
+            class="rule-sheet"
+            role={props.is_in_tab.then_some("tabpanel")}
+            aria-label={words::title().text(locale)}
+        >
             <div class="clauses scroller">
                 <div>
-                    { for FIGURE.iter().map(|(heading, clauses)| html! {
+                    { for CLAUSE_GROUPS.iter().map(|(heading, clauses)| html! {
                         <div role="group" aria-label={heading().text(locale)}>
                             <h2 aria-hidden="true">{ heading().text(locale) }</h2>
                             { for clauses.iter().map(clause_part) }

@@ -1,16 +1,16 @@
-//! The figure that summarizes Raft's rules (the paper's figure 2 in our own words), and which of its clauses are lit.
+//! The clauses that summarize Raft's rules (the paper's figure 2 in our own words), and which of them are lit.
 //!
-//! A [`Clause`] is one line of the figure. Some clauses correspond to a [`Rule`] in the core that can be switched off.
+//! A [`Clause`] is one line of that summary. Some correspond to a [`Rule`] in the core that can be switched off.
 //! A clause *lights up* on the page when a server has just executed it.
 
-use playground_text::{Text, figure as words};
+use playground_text::{Text, clauses as words};
 use raft_core::Rule;
 
 use super::Section;
 use super::rules::Heading;
 use super::source::{self, Source};
 
-/// One line of the figure.
+/// One line of the summary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Clause {
     AdoptTerm,
@@ -37,7 +37,7 @@ pub enum Clause {
 }
 
 /// The clauses, grouped by the role that they apply to.
-pub const FIGURE: [(Heading, &[Clause]); 7] = {
+pub const CLAUSE_GROUPS: [(Heading, &[Clause]); 7] = {
     use Clause::*;
     [
         (words::every_server, &[AdoptTerm, Apply]),
@@ -165,7 +165,7 @@ pub struct Light {
 /// The clauses that are lit at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lights {
-    /// At most one for each clause, in the order of the figure.
+    /// At most one for each clause, in the order of the summary.
     pub lit: Vec<Light>,
     /// The light whose source code is shown: the most informative one in `lit`, or else the last one to go out.
     pub quoted: Option<Light>,

@@ -1,20 +1,22 @@
-// The rules figure, on the full page and in an article.
+// The Rules tab, on the full page and in an article.
 
 import { ANY, inOrder, startingWith, t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
-const ONE_VOTE = startingWith(t("figure.one_vote"));
+const ONE_VOTE = startingWith(t("clauses.one_vote"));
 
 test("a rule lights up with its server and source code, and a click switches it off", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 0);
   await playground.fromMenu(t("rules.rules"));
-  await playground.button(t("figure.open")).click();
+  await playground.button(t("clauses.open")).click();
   await playground.shape(3).focus();
   await page.keyboard.press("t");
-  await expect(playground.host.locator(".clause.lit", { hasText: t("figure.campaign") }).locator("b")).toHaveText("S3");
+  await expect(playground.host.locator(".clause.lit", { hasText: t("clauses.campaign") }).locator("b")).toHaveText(
+    "S3",
+  );
   await expect(playground.host.locator(".quote")).toContainText(
-    inOrder(t("figure.followed", "S3") + t("figure.campaign"), /node\/election\.rs:\d+/, "Rule::RecordOwnVote"),
+    inOrder(t("clauses.followed", "S3") + t("clauses.campaign"), /node\/election\.rs:\d+/, "Rule::RecordOwnVote"),
   );
   const rule = playground.host.getByRole("switch", { name: ONE_VOTE });
   await rule.click();
@@ -39,6 +41,6 @@ test("in an article, commands switch rules off and the reader sees what breaks",
   await expect(playground.host.locator(".guarantees .violated")).toBeVisible();
   await expect(playground.host.locator(".verdict.violated")).toBeVisible();
   await expect(playground.host.locator(".quote")).toContainText(
-    inOrder(t("figure.lacked", ANY), t("figure.win"), "quorum.rs"),
+    inOrder(t("clauses.lacked", ANY), t("clauses.win"), "quorum.rs"),
   );
 });

@@ -1,7 +1,7 @@
-//! The rules figure, which paraphrases the paper's figure 2. Each clause must fit on a line of about 40 characters.
+//! The clauses that paraphrase the paper's figure 2. Each must fit on a line of about 40 characters.
 
 crate::texts! {
-    figure;
+    clauses;
 
     title = "Raft’s rules for servers", "Raft 的节点规则";
     open = "Watch the rules at work", "看规则如何起作用";
