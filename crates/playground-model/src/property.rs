@@ -208,7 +208,7 @@ mod tests {
         check(
             [leads(1), leads(4)],
             "S1 and S4 were both elected leader of term 3.",
-            "S1 和 S4 都当选了任期 3 的 Leader。",
+            "S1 和 S4 都成了任期 3 的 Leader。",
         );
     }
 

@@ -118,8 +118,8 @@ crate::texts! {
         "{who} 认为 Leader 还在，拒绝 {whom}。";
     wins(who: List, votes) = "With {votes} {votes|vote|votes}, {who} becomes the leader.", "{who} 以 {votes} 票当选 Leader。";
     wins_term(who: List, votes, term) = "With {votes} {votes|vote|votes}, {who} becomes the leader of term {term}.",
-        "{who} 以 {votes} 票当选任期 {term} 的 Leader。";
-    wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，当选任期 {term} 的 Leader。";
+        "{who} 得到 {votes} 票，成为任期 {term} 的 Leader。";
+    wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，成为任期 {term} 的 Leader。";
     gives_way(who: List, whom: List) = "{who} {who|hears|hear} from the leader, {whom}, and {who|gives|give} up.",
         "{who} 收到 Leader {whom} 的消息，放弃竞选。";
     steps_down(who: List, term) = "{who} learns of term {term} and steps down.", "{who} 得知任期 {term} 已经开始，退位。";

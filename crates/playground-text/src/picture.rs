@@ -139,10 +139,10 @@ crate::texts! {
     // The key.
     empty_log = "empty log", "日志为空";
     key_committed = "committed", "已提交";
-    key_uncommitted = "commit unknown", "不知是否提交";
+    key_uncommitted = "commit unknown", "未确认提交";
     key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";
     key_heartbeat = "heartbeat", "心跳";
-    not_known_to_be_committed = "not known to be committed", "尚不知是否提交";
+    not_known_to_be_committed = "not known to be committed", "尚未确认提交";
     election_timer = "election timer", "选举定时器";
     key_timer = "timer", "定时器";
     key_differs = "conflict", "冲突";

@@ -59,12 +59,12 @@ crate::texts! {
 
     // Two facts that contradict each other.
     two_leaders(one, other, term) = "{one:name} and {other:name} were both elected leader of term {term}.",
-        "{one:name} 和 {other:name} 都当选了任期 {term} 的 Leader。";
+        "{one:name} 和 {other:name} 都成了任期 {term} 的 Leader。";
     different_contents(one, other, index, term) =
         "{one:name} and {other:name} both have an entry {index} from term {term}, but the contents differ.",
         "{one:name} 和 {other:name} 的条目 {index} 都属于任期 {term}，内容却不同。";
     contradiction(one: crate::Text, other: crate::Text) = "{one}, but {other}.", "{one}；但是，{other}。";
-    leads(server, term) = "{server:name} was elected leader of term {term}", "{server:name} 当选任期 {term} 的 Leader";
+    leads(server, term) = "{server:name} was elected leader of term {term}", "{server:name} 成为任期 {term} 的 Leader";
     rewrote(server, index, last_index) = "{server:name} wrote at index {index} even though its log already extended to entry {last_index}",
         "{server:name} 在索引 {index} 处写入，而它的日志已到条目 {last_index}";
     has_entry(server, index, term, previous_term) = "{server:name}’s entry {index} is from term {term} and follows an entry from term {previous_term}",

@@ -27,7 +27,7 @@ crate::texts! {
         "{server:name} 放弃竞选：任期 {term} 已经开始";
     granted_vote(server, to, term) = "{server:name} voted for {to:name} in term {term}", "{server:name} 在任期 {term} 投票给 {to:name}";
     denied_vote(server, to) = "{server:name} refused to vote for {to:name}", "{server:name} 拒绝投票给 {to:name}";
-    elected(server, term) = "{server:name} became the leader of term {term}", "{server:name} 当选任期 {term} 的 Leader";
+    elected(server, term) = "{server:name} became the leader of term {term}", "{server:name} 成为任期 {term} 的 Leader";
     lost_election(server, leader) = "{server:name} gave up its candidacy and now follows {leader:name}", "{server:name} 放弃竞选，跟随 {leader:name}";
     started_pre_vote(server, term) = "{server:name} asked whether it could win an election in term {term}",
         "{server:name} 发起预投票：能否在任期 {term} 当选";

@@ -147,7 +147,7 @@ crate::texts! {
     committed_differently(index) = "Two servers committed different entries at index {index}", "两个节点在索引 {index} 提交了不同的条目";
 
     // What happened. Each begins with the name of a server and a space.
-    elected(server: &str, term) = "{server} became the leader of term {term}", "{server} 当选任期 {term} 的 Leader";
+    elected(server: &str, term) = "{server} became the leader of term {term}", "{server} 成为任期 {term} 的 Leader";
     leads(server) = "{server:name} became the leader", "{server:name} 当选 Leader";
     became_candidate(server, term) = "{server:name} became a candidate in term {term}", "{server:name} 在任期 {term} 开始竞选";
     began_pre_vote(server) = "{server:name} asked whether it could win an election", "{server:name} 发起预投票";
