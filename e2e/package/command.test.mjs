@@ -334,13 +334,18 @@ test("an image from release b27cf527 is still read, even if only its attribute h
   }
 });
 
-test("the README and the gallery show current figures, and their scripts", () => {
+test("the README and the manual show current figures, and their scripts", () => {
   const { status, stderr } = runCli("render", repoPath("docs"), "--check");
   assert.equal(status, 0, `${stderr}Run in e2e/: node ../dist/cli.mjs render ../docs`);
-  const [readme, source] = ["README.md", "docs/figures/minority.raft"].map((name) =>
-    readFileSync(repoPath(name), "utf8"),
-  );
-  assert.ok(readme.includes(source));
+  for (const [page, figure] of [
+    ["README.md", "figures/minority"],
+    ["README.zh.md", "figures/minority.zh"],
+    ["docs/scenarios.md", "figures/names"],
+    ["docs/scenarios.md", "figures/labels"],
+  ]) {
+    const source = readFileSync(repoPath(`docs/${figure}.raft`), "utf8");
+    assert.ok(readFileSync(repoPath(page), "utf8").includes(source), `${page} shows ${figure}.raft`);
+  }
 
   const gallery = readFileSync(repoPath("docs/gallery.md"), "utf8");
   const figures = [...gallery.matchAll(/\((gallery\/.+\.raft)\.svg\)\n\n```text\n([^`]+)```/g)];
