@@ -48,7 +48,7 @@ crate::texts! {
     copy = "Copy for a spreadsheet", "复制到表格";
     copied = "Copied.", "已复制。";
     not_copied = "The browser blocked copying. Save the CSV file instead.", "浏览器不允许复制，请改为保存 CSV 文件。";
-    save = "Save as a file", "保存为文件";
+    save = "Save as a file", "保存到文件";
     separator = "Separator", "分隔符";
     comma = "Comma", "逗号";
     semicolon = "Semicolon", "分号";

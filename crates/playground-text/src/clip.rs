@@ -13,8 +13,8 @@ crate::texts! {
     end = "End", "终点";
     seconds(seconds: &str) = "{seconds} s", "{seconds} 秒";
     show = "Show", "内容";
-    ring = "Ring", "环";
-    both = "Ring and table", "环和日志表";
+    ring = "Ring", "环形图";
+    both = "Ring and table", "环形图和日志表";
     table = "Logs only", "只要日志";
     sequence = "Sequence diagram", "时序图";
     size = "Width in pixels", "宽度（像素）";

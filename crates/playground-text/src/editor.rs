@@ -20,7 +20,7 @@ crate::texts! {
     save_clip = "Save the clip", "保存动图";
     saving_clip(percent) = "Saving… {percent}%", "正在保存…… {percent}%";
     use_clip = "Save the clip beside your page, and add this Markdown. A GIF does not carry its script, so save that too.",
-        "把动图保存到页面旁边，再加上这行 Markdown。GIF 不带脚本，请把脚本也保存好。";
+        "把动图保存到文档所在的目录，再加上这行 Markdown。GIF 不带脚本，请把脚本也保存好。";
     use_image = "Save the image beside your page, and add this Markdown. To edit the image later, drop it on the playground.",
         "把图片保存到文档所在的目录，再加上下面这行 Markdown。以后要修改，把图片拖回演练场即可。";
     figure_works = "The figure updates as you type. Syntax lists what you can write.", "插图会随输入自动更新。可用的写法见“语法”。";

@@ -22,7 +22,7 @@ crate::texts! {
     remove = "Remove", "删除";
     hold = "Start the lesson", "开始上课";
     copy_link = "Copy the link", "复制链接";
-    save = "Save to a file", "存为文件";
+    save = "Save to a file", "保存到文件";
     has_solution =
         "The lesson’s link and file include a puzzle’s solution. “Copy as homework” leaves it out, but anyone can look up the solutions of built-in puzzles.",
         "教案的链接和文件里含有谜题的解法；“复制为作业”则不含，但内置谜题的解法人人都能查看。";
