@@ -29,6 +29,10 @@ playground_text::texts! {
         "  Where it was noticed, which need not be where the bug is:\n",
         "  发现问题的位置（bug 未必在这里）：\n";
     suspicious_step = "  The most suspicious step:\n", "  最可疑的一步：\n";
+    seen_earlier(guarantee) =
+        "  Seen earlier, which may or may not have led to this failure: {guarantee} was broken\n",
+        "  此前已经违反了“{guarantee}”（未必与这次失败有关）：\n";
+    earlier_mistake(mistake) = "    The mistake in these steps: {mistake}\n", "    其中的错误：{mistake}\n";
     never_saved(server) =
         "{server} made the change that is marked below, and did not save before it crashed",
         "{server} 做了下面标出的修改，直到宕机都没有保存";

@@ -63,6 +63,9 @@ playground_text::texts! {
         "在等待没有被模拟的东西，例如真实网络或第三方库里的 goroutine。如果只是机器太慢，请调大 --wait。";
     damaged_script(problem) = "The saved script is damaged: {problem}", "保存的脚本已损坏：{problem}";
     building(package) = "Building a copy of {package}", "正在编译 {package} 的副本";
+    still_building =
+        "building; the first build on a machine can take a minute",
+        "正在编译；在一台机器上首次编译可能需要一分钟";
     script_written(name) =
         "The script is in {name}. To play it again, add --replay; to see your own debug output in it, add --debug.",
         "脚本已保存到 {name}。加上 --replay 可以重放；加上 --debug 还会显示你自己的调试输出。";

@@ -11,10 +11,11 @@
 //!
 //! For the report, a failed run is replayed with a journal of which line changes which field. `failures` describes
 //! what happened, and `detectors` look for the line that caused it. Both query the run through an [`Inquiry`], and
-//! their results make up an [`Explanation`].
+//! their results make up an [`Explanation`]. If the cause stays unknown, `earlier` adds what had gone wrong before.
 
 mod cause;
 mod detectors;
+mod earlier;
 mod explanation;
 mod failures;
 mod inquiry;
@@ -64,7 +65,8 @@ impl Diagnosis {
         }
     }
 
-    fn into_judgement(self, inquiry: Inquiry<'_>, at_us: u64) -> Judgement {
+    fn into_judgement(mut self, inquiry: Inquiry<'_>, broken: &[Violation], at_us: u64) -> Judgement {
+        self.explanation.earlier = earlier::find(inquiry, &self.explanation, broken);
         Judgement {
             finding: self.finding,
             kind: self.kind,
@@ -103,7 +105,7 @@ fn find_failure(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]) 
         let explanation = violations::explain(inquiry, violation, broken);
         let server = inquiry.server(violation.event);
         let diagnosis = Diagnosis::new(Finding::Broken(violation.guarantee), server, explanation);
-        return Some(diagnosis.into_judgement(inquiry, inquiry.at_us(violation.event)));
+        return Some(diagnosis.into_judgement(inquiry, broken, inquiry.at_us(violation.event)));
     }
 
     let diagnosis = if let Some(harm) = &inquiry.run.harm {
@@ -112,7 +114,7 @@ fn find_failure(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]) 
     } else {
         diagnose_halt(inquiry, played, broken)?
     };
-    Some(diagnosis.into_judgement(inquiry, played.end_us))
+    Some(diagnosis.into_judgement(inquiry, broken, played.end_us))
 }
 
 fn diagnose_halt(inquiry: Inquiry<'_>, played: &PlayedRun, broken: &[Violation]) -> Option<Diagnosis> {

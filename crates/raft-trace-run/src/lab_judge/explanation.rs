@@ -23,6 +23,28 @@ pub(super) struct Explanation {
     pub(super) places: Vec<Place>,
     /// `None` if the headline says it all.
     pub(super) conclusion: Option<Conclusion>,
+    /// The event of the violation that the failure has been traced back to, if any.
+    pub(super) origin_event: Option<u32>,
+    pub(super) earlier: Option<EarlierViolation>,
+}
+
+/// A guarantee that was broken before the failure. The run does not show whether the two are related.
+pub(super) struct EarlierViolation {
+    pub(super) guarantee_name: String,
+    /// Each step is a time in microseconds and a sentence.
+    pub(super) steps: Vec<(u64, String)>,
+    /// The bug behind the violation, which need not be the bug behind the failure.
+    pub(super) proof: Option<Proof>,
+}
+
+impl EarlierViolation {
+    fn text(&self, outline: &Outline) -> String {
+        let mut text = texts::seen_earlier(&self.guarantee_name) + &timed(&self.steps);
+        if let Some(proof) = &self.proof {
+            text += &texts::earlier_mistake(texts::summary(proof.cause.text(), proof.line.position(outline)));
+        }
+        text
+    }
 }
 
 pub(super) enum Conclusion {
@@ -93,13 +115,21 @@ impl Explanation {
         }
     }
 
+    pub(super) fn is_cause_unknown(&self) -> bool {
+        self.conclusion.is_some() && self.proof().is_none()
+    }
+
     fn code_and_conclusion(&self, run: &LabRun) -> String {
         let outline = &run.outline;
+        let earlier = self
+            .earlier
+            .as_ref()
+            .map_or_else(String::new, |earlier| earlier.text(outline));
         match &self.conclusion {
             Some(Conclusion::Proven(proof)) => self.quote_proof(proof, outline),
             Some(Conclusion::Suspicious(step)) => {
                 let code = self.quote_among_places(step, texts::suspicious_step(), outline);
-                code + &lab_causes::unknown(lab_causes::unseen_reason())
+                code + &earlier + &lab_causes::unknown(lab_causes::unseen_reason())
             }
             Some(Conclusion::Unknown(blind_spot)) => {
                 let blind_spot = if run.has_journal {
@@ -107,7 +137,8 @@ impl Explanation {
                 } else {
                     BlindSpot::Interrupted
                 };
-                self.quote_first_place(texts::noticed_here(), outline) + &lab_causes::unknown(blind_spot.text())
+                let code = self.quote_first_place(texts::noticed_here(), outline);
+                code + &earlier + &lab_causes::unknown(blind_spot.text())
             }
             None => self.quote_first_place("", outline),
         }

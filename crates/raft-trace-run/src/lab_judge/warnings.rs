@@ -85,13 +85,14 @@ fn replacement_remark(folders: &[String]) -> String {
     lab_setup::replaced_packages(folders.join(", "), example) + "\n"
 }
 
-/// Whether a mistake has a proven cause and line that differ from the failure's. The failure's own bug usually shows
+/// Whether a mistake has a proven cause and line that differ from those in the failure's report. A bug usually shows
 /// many times in a run, and should be reported only once.
 fn is_another_bug(inquiry: Inquiry<'_>, mistake: &Mistake, failure: &Explanation) -> bool {
     let explanation = violations::of_mistake(inquiry, mistake.clone());
     let Some(proof) = explanation.proof() else { return false };
     failure
         .proof()
+        .or_else(|| failure.earlier.as_ref()?.proof.as_ref())
         .is_none_or(|known| proof.cause != known.cause && !proof.line.is_at(&known.line))
 }
 

@@ -94,6 +94,10 @@ impl Journal {
         }
     }
 
+    pub(crate) fn guess(&self) -> &Guess {
+        &self.guess
+    }
+
     pub(crate) fn extend(&mut self, writes: Vec<Write>) {
         for write in writes {
             let kind = self.kind_of(&write);

@@ -159,7 +159,9 @@ impl LabProcess {
 
     /// Ends the run and returns what has been collected. The summary is empty if the program has failed.
     pub(crate) fn end(mut self, now_us: u64) -> LabRun {
-        self.run.summary = self.ask(format_args!("end {now_us}")).unwrap_or_default();
+        let summary = self.ask(format_args!("end {now_us}"));
+        self.run.has_summary = summary.is_ok();
+        self.run.summary = summary.unwrap_or_default();
         self.run
     }
 

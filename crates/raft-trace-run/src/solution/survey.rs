@@ -41,6 +41,21 @@ pub(crate) struct Guess {
     pub(crate) rejected: BTreeMap<String, String>,
 }
 
+impl Guess {
+    /// Whether the field's own name says that it is the commit index. The survey accepts any field that stays between
+    /// a leader's commit index and the end of its log.
+    pub(crate) fn has_usual_commit_name(&self) -> bool {
+        let field = self.commit.rsplit('.').next().unwrap_or_default();
+        let name = field.trim_end_matches("+1").replace('_', "").to_lowercase();
+        let stem = name
+            .trim_start_matches("last")
+            .trim_end_matches("index")
+            .trim_end_matches("idx");
+        stem.strip_prefix("commit")
+            .is_some_and(|ending| ["", "ed", "ted"].contains(&ending))
+    }
+}
+
 impl Default for Survey {
     fn default() -> Survey {
         Survey {

@@ -48,7 +48,9 @@ pub(super) fn run(flags: &ArgMatches) -> CommandResult {
         if let Some(warning) = untested_folder_warning(folder, &package) {
             say(&warning);
         }
+        reporter.status.set(texts::still_building().to_owned());
         let prepared = Lab::prepare(&package, settings);
+        reporter.status.clear();
         if reporter.is_interrupted() {
             // The signal has probably killed Go or the solution, so ignore any error.
             return Ok(ExitCode::SUCCESS);

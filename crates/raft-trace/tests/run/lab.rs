@@ -7,6 +7,7 @@
 mod additions;
 mod courses;
 mod detectors;
+mod earlier;
 mod go;
 mod lookalikes;
 mod projects;

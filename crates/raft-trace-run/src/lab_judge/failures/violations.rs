@@ -75,6 +75,7 @@ pub(super) fn explain_origin(
     Explanation {
         observations: describe_lead_up(inquiry, &diagnosis, listed_steps),
         conclusion: Some(find_cause(inquiry, root, diagnosis.mistake)),
+        origin_event: Some(root.event),
         places: last_steps.filter_map(|step| place_of_step(inquiry, &step)).collect(),
         ..Explanation::default()
     }

@@ -17,6 +17,8 @@ pub(crate) struct LabRun {
     pub(crate) harm: Option<Harm>,
     pub(crate) printed: Vec<Printed>,
     pub(crate) summary: Summary,
+    /// Whether the program was still able to send its summary. If not, the summary is empty.
+    pub(crate) has_summary: bool,
     pub(crate) is_tinykv: bool,
     pub(crate) has_snapshots: bool,
     /// Whether reports only say what went wrong, and leave it to the student to find the cause.
