@@ -334,6 +334,23 @@ test("an image from release b27cf527 is still read, even if only its attribute h
   }
 });
 
+test("a narrated clip from release 49de3b65 is still drawn, and that release's stamps are still read", () => {
+  const STAMP = /(?<=raft-playground frames )[0-9a-f]{64}/;
+  const released = (extension) => readFileSync(repoPath(`e2e/package/released/49de3b65.${extension}`), "latin1");
+  write("learner.raft", released("raft"));
+  for (const format of ["gif", "png"]) {
+    const name = `a.${format}`;
+    assert.equal(render("-o", name).status, 0);
+    // The picture may change between releases, so the old file gets the current picture's hash, and then another.
+    const [current] = read(name).match(STAMP);
+    const statuses = [current, "0".repeat(64)].map((hash) => {
+      write(name, Buffer.from(released(format).replace(STAMP, hash), "latin1"));
+      return render("-o", name, "--check").status;
+    });
+    assert.deepEqual(statuses, [0, 1], format);
+  }
+});
+
 test("the README and the manual show current figures, and their scripts", () => {
   const { status, stderr } = runCli("render", repoPath("docs"), "--check");
   assert.equal(status, 0, `${stderr}Run in e2e/: node ../dist/cli.mjs render ../docs`);

@@ -1,5 +1,7 @@
 // If the program stops or the tab crashes, the reader is told why and loses nothing.
 
+import { readFileSync } from "node:fs";
+
 import { script as SCRIPT } from "../manual.mjs";
 import { t } from "../texts.mjs";
 import { serveHost } from "./hosts.mjs";
@@ -105,6 +107,14 @@ test("a reload restores the move after the tab has crashed, but not into a secon
   await reloadAsAfterCrash(page);
   await expect(playground.button(t("problems.start_fresh"))).toBeVisible();
   await playground.button(t("problems.reload")).click();
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+});
+
+test("a tab that crashed under release 49de3b65 gets its move back", async ({ page, baseURL }) => {
+  const saved = readFileSync(new URL("released/49de3b65-crashed-tab.json", import.meta.url), "utf8");
+  const items = JSON.parse(saved.replaceAll("http://127.0.0.1:4173/", baseURL));
+  await page.addInitScript((items) => Object.assign(sessionStorage, items), items);
+  const playground = await Playground.open(page, "index.html#puzzle=next-in-line");
   await expect(playground.label(1)).toContainText(t("ring.crashed"));
 });
 
