@@ -27,6 +27,9 @@ use raft_sim::Property;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     Not(Box<Condition>),
+    /// A condition about a role, with its verb negated. Unlike `Not`, this negates each server's answer, so "a follower
+    /// does not have x=1" needs a follower.
+    NegatedVerb(Box<Condition>),
     /// A state of a server. If several servers are named, it must be true for each of them.
     Server(ServerSelector, ServerState),
     /// At least one of these groups is true. A group is true if all its conditions are.
@@ -86,6 +89,8 @@ pub enum ServerState {
     Not(Box<ServerState>),
     /// It is the leader, of this term if one is named.
     Leads(Option<Term>),
+    /// It is the server that "the leader" refers to: of all that lead, the one with the highest term.
+    IsTheLeader,
     /// It is a candidate, in this term if one is named.
     IsCandidate(Option<Term>),
     /// It is a follower, of this leader if one is named.

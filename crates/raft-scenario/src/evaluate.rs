@@ -19,7 +19,7 @@ use crate::truth::{self, Truth, Unknown};
 use peers::Polarity;
 use raft_sim::{Client, Property, PropertyKind, World};
 use server::{is_cut_off, term_of};
-use subjects::Counterpart;
+use subjects::{Counterpart, Subject};
 
 pub(crate) use server::{count_votes, has_logged, vote_of};
 
@@ -50,7 +50,7 @@ impl Condition {
     /// ("S2") count, not roles ("the leader").
     pub(crate) fn watched_servers(&self) -> Vec<NodeId> {
         let subject = match self {
-            Condition::Not(condition) => return condition.watched_servers(),
+            Condition::Not(condition) | Condition::NegatedVerb(condition) => return condition.watched_servers(),
             Condition::Either(groups) => return groups.iter().flatten().flat_map(Condition::watched_servers).collect(),
             Condition::Happened(who, _) | Condition::HappenedTimes(who, ..) => Some(who),
             _ => None,
@@ -74,7 +74,7 @@ impl Condition {
     /// Fails if any part names an unknown zone, so that a true alternative cannot hide the mistake.
     fn check_zones(&self, world: &World) -> Result<(), Unknown> {
         let named = match self {
-            Condition::Not(condition) => return condition.check_zones(world),
+            Condition::Not(condition) | Condition::NegatedVerb(condition) => return condition.check_zones(world),
             Condition::Either(groups) => return groups.iter().flatten().try_for_each(|part| part.check_zones(world)),
             Condition::Server(who, state) => [Some(who), state.peers()],
             Condition::Happened(who, _) | Condition::HappenedTimes(who, ..) | Condition::Member(who, _) => {
@@ -97,11 +97,14 @@ impl Condition {
                 let evaluate = |condition: &Condition| condition.evaluate(polarity, context);
                 truth::any(groups.iter().map(|group| truth::all(group.iter().map(evaluate))))?
             }
-            Condition::Server(who, state) => servers_are_in_state(who, state, polarity, context)?,
 
-            // Events on servers.
-            Condition::Happened(who, event) => event.has_happened(who, Times::AtLeast(1), polarity, context)?,
-            Condition::HappenedTimes(who, event, times) => event.has_happened(who, *times, polarity, context)?,
+            // Servers.
+            Condition::NegatedVerb(condition) => {
+                condition.ask_servers(Polarity::Negated, Polarity::Negated, context)?
+            }
+            Condition::Server(..) | Condition::Member(..) | Condition::Happened(..) | Condition::HappenedTimes(..) => {
+                self.ask_servers(Polarity::Positive, polarity, context)?
+            }
             Condition::Ever(event) => event.has_ever_happened(context) || event.is_committed_at_start(context),
 
             // Clients.
@@ -115,10 +118,6 @@ impl Condition {
             Condition::ClientTimes(client, state, times) => state.has_happened(*client, *times, polarity, context)?,
 
             // The cluster as a whole.
-            Condition::Member(who, membership) => {
-                let configuration = current_configuration(world);
-                who.holds_as_subject(None, world, |id| Ok(membership.applies_to(id, &configuration)))?
-            }
             Condition::Members(members) => members.equal_to(&current_configuration(world)),
             Condition::InFlight(filter) => is_in_flight(filter, polarity, context)?,
             Condition::NobodyLeads => world.leader().is_none(),
@@ -132,6 +131,21 @@ impl Condition {
             }
             Condition::Seen(property) => is_seen(world, *property),
         })
+    }
+
+    /// Evaluates a condition whose subject is servers. `verb` says whether each server's answer is negated.
+    fn ask_servers(&self, verb: Polarity, polarity: Polarity, context: Context<'_>) -> Truth {
+        let subject = |who| Subject { who, verb };
+        match self {
+            Condition::Server(who, state) => servers_are_in_state(subject(who), state, polarity, context),
+            Condition::Happened(who, event) => event.has_happened(subject(who), Times::AtLeast(1), polarity, context),
+            Condition::HappenedTimes(who, event, times) => event.has_happened(subject(who), *times, polarity, context),
+            Condition::Member(who, membership) => {
+                let configuration = current_configuration(context.world);
+                subject(who).holds(None, context.world, |id| Ok(membership.applies_to(id, &configuration)))
+            }
+            _ => unreachable!("only a condition about servers has a verb to ask them"),
+        }
     }
 }
 
@@ -186,7 +200,11 @@ fn is_in_flight(filter: &MessageFilter, polarity: Polarity, context: Context<'_>
     let is_between = |from: Option<&ServerSelector>, to: Option<&ServerSelector>| {
         // "from S1 to everybody" needs no message from S1 to itself.
         if names_several && from.zip(to).is_some_and(|(from, to)| from.ids(world) == to.ids(world)) {
-            return true;
+            return match [senders, receivers] {
+                [Some(ServerSelector::Majority), _] => filter.kind().is_consent(),
+                [_, Some(ServerSelector::Majority)] => filter.kind().is_proposal(),
+                _ => true,
+            };
         }
         let mut filter = filter.clone();
         if let Some(from) = from {
@@ -203,10 +221,12 @@ fn is_in_flight(filter: &MessageFilter, polarity: Polarity, context: Context<'_>
     })
 }
 
-fn servers_are_in_state(who: &ServerSelector, state: &ServerState, polarity: Polarity, context: Context<'_>) -> Truth {
+fn servers_are_in_state(subject: Subject<'_>, state: &ServerState, polarity: Polarity, context: Context<'_>) -> Truth {
+    let who = subject.who;
     let world = context.world;
     // Without a leader, "the leader leads" is false rather than unknown.
-    if matches!((who, state), (ServerSelector::Leader, ServerState::Leads(_))) && world.leader().is_none() {
+    let asks_who_leads = matches!(state, ServerState::Leads(_) | ServerState::IsTheLeader);
+    if *who == ServerSelector::Leader && asks_who_leads && world.leader().is_none() {
         return Ok(false);
     }
     // As after "isolate zone east", the servers of an isolated zone may still reach each other.
@@ -229,14 +249,13 @@ fn servers_are_in_state(who: &ServerSelector, state: &ServerState, polarity: Pol
         ServerState::VotedFor(_) | ServerState::Believes(_) => None,
         _ => state.peers(),
     };
+    let leads = |id, term| ServerState::Leads(term).evaluate(id, polarity, context) == Ok(true);
     let supports_itself = |id| match state {
-        ServerState::Follows(_) | ServerState::FollowsInTerm(..) => {
-            world.node_of(id).is_some_and(|node| node.leader_state().is_some())
-        }
-        ServerState::Reaches(_, false) | ServerState::Not(_) => false,
-        _ => true,
+        ServerState::Follows(_) => leads(id, None),
+        ServerState::FollowsInTerm(_, term) => leads(id, Some(*term)),
+        _ => false,
     };
-    who.holds_as_subject(Counterpart::among(others, world, supports_itself), world, |id| {
+    subject.holds(Counterpart::among(others, world, supports_itself), world, |id| {
         if insiders.contains(&id) || (must_be_up && world.node_of(id).is_none()) {
             Ok(false)
         } else {

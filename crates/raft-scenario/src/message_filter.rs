@@ -80,8 +80,8 @@ impl MessageFilter {
         filter.with_clauses(line)
     }
 
-    pub(crate) fn is_refusal(&self) -> bool {
-        matches!(self.kind, MessageKind::Denial | MessageKind::Rejection)
+    pub(crate) fn kind(&self) -> MessageKind {
+        self.kind
     }
 
     /// Parses further clauses. They can come in any order, but each only once.

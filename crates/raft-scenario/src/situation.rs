@@ -64,7 +64,9 @@ impl Aspect {
     /// Adds what a condition asks about, without duplicates.
     fn collect(condition: &Condition, aspects: &mut Vec<Aspect>) {
         let asked = match condition {
-            Condition::Not(condition) => return Aspect::collect(condition, aspects),
+            Condition::Not(condition) | Condition::NegatedVerb(condition) => {
+                return Aspect::collect(condition, aspects);
+            }
             Condition::Either(groups) => {
                 let conditions = groups.iter().flatten();
                 return conditions.for_each(|condition| Aspect::collect(condition, aspects));

@@ -80,6 +80,8 @@ struct WatchedMessages {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LatestState {
     participants: Participants,
+    /// The servers that have ever campaigned with their own vote.
+    self_voters: BTreeSet<NodeId>,
     /// The latest call of each client.
     calls: HashMap<ClientId, (Serial, Operation)>,
     /// The latest answer to each client.
@@ -131,7 +133,7 @@ impl EventTally {
         let mut unvisited: Vec<&Condition> = conditions.collect();
         while let Some(condition) = unvisited.pop() {
             match condition {
-                Condition::Not(condition) => unvisited.push(condition),
+                Condition::Not(condition) | Condition::NegatedVerb(condition) => unvisited.push(condition),
                 Condition::Either(groups) => unvisited.extend(groups.iter().flatten()),
                 Condition::Happened(_, event) | Condition::HappenedTimes(_, event, _) | Condition::Ever(event) => {
                     tally.register(event);
@@ -243,6 +245,10 @@ impl EventTally {
 }
 
 impl LatestState {
+    pub(crate) fn has_voted_for_itself(&self, id: NodeId) -> bool {
+        self.self_voters.contains(&id)
+    }
+
     /// The latest answer to a client.
     pub(crate) fn answer_to(&self, client: ClientId) -> Option<&ClientAnswer> {
         self.answers.get(&client)

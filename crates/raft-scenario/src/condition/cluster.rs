@@ -47,10 +47,15 @@ fn parse_property(line: &mut Line<'_>) -> Result<Property, ParseError> {
 
 /// Parses "the leader is S1" or "the leader is not S1".
 pub(super) fn parse_named_leader(line: &mut Line<'_>) -> Result<Condition, ParseError> {
+    // Keywords also match their plurals, and "the leaders" are all servers that lead.
+    let state = match line.quiet_copy().optional(ServerSelector::parse) {
+        Some(ServerSelector::Leader) => ServerState::IsTheLeader,
+        _ => ServerState::Leads(None),
+    };
     line.expect("the leader is")?;
     let is_negated = line.accept_synonyms(&["not"]);
     let who = ServerSelector::Server(line.server()?);
-    Ok(Condition::Server(who, ServerState::Leads(None)).negated_if(is_negated))
+    Ok(Condition::Server(who, state).negated_if(is_negated))
 }
 
 /// Parses a fixed phrase about the whole cluster, like "there is no leader".

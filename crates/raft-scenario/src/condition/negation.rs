@@ -5,7 +5,7 @@ use playground_text::{hints, mistakes};
 use super::{ClientState, Condition, ServerState};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
-use crate::server_selector::ServerSelector;
+use crate::server_selector::{ServerSelector, Status};
 use crate::times::Times;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -78,7 +78,13 @@ impl Negation {
             // A zone is isolated as a whole.
             (ServerSelector::Zone(_), positive @ Condition::Server(_, ServerState::IsIsolated)) => positive,
             (ServerSelector::Zone(name), _) => condition(ServerSelector::AnyInZone(name)),
-            (ServerSelector::AllWith(status), _) => condition(ServerSelector::AnyWith(status)),
+            (ServerSelector::AllWith(status), Condition::Happened(..) | Condition::HappenedTimes(..)) => {
+                condition(ServerSelector::AnyWith(status))
+            }
+            (ServerSelector::AllWith(status), _) => return Ok(negate_role(condition(ServerSelector::AnyWith(status)))),
+            (ServerSelector::Follower | ServerSelector::Candidate | ServerSelector::Crashed, positive) => {
+                return Ok(negate_role(positive));
+            }
             (who, _) if who.is_group() || who.is_any() => {
                 let hint = hints::negate_group();
                 return Err(start.error(ParseErrorKind::NegatedGroup).with_hint(hint));
@@ -89,11 +95,23 @@ impl Negation {
     }
 }
 
+/// Negates a condition whose subject is a role.
+fn negate_role(positive: Condition) -> Condition {
+    use ServerSelector::{AnyWith, Candidate, Crashed, Follower};
+    match positive {
+        // "the crashed server is no longer down" denies the role itself, so it holds once nobody has that role.
+        Condition::Server(Crashed | AnyWith(Status::Crashed), ServerState::IsDown)
+        | Condition::Server(Candidate | AnyWith(Status::Candidate), ServerState::IsCandidate(None))
+        | Condition::Server(Follower, ServerState::Follows(None)) => Condition::Not(Box::new(positive)),
+        _ => Condition::NegatedVerb(Box::new(positive)),
+    }
+}
+
 impl Condition {
     /// Whether the condition says that an event has not happened, so that waiting cannot make it true.
     pub(crate) fn denies_event(&self) -> bool {
         match self {
-            Condition::Not(condition) => condition.asserts_event(),
+            Condition::Not(condition) | Condition::NegatedVerb(condition) => condition.asserts_event(),
             Condition::Either(groups) => groups.iter().flatten().all(Condition::denies_event),
             Condition::HappenedTimes(.., times) | Condition::ClientTimes(.., times) => {
                 matches!(times, Times::Exactly(0) | Times::AtMost(_))

@@ -109,6 +109,8 @@ impl ServerState {
 
     /// Parses a role, "has caught up", or one of the [`STATES`].
     fn parse_role_or_status(line: &mut Line<'_>) -> Result<Option<ServerState>, ParseError> {
+        let mut ahead = line.quiet_copy();
+        let names_the_leader = ahead.accept("is the") && ahead.peek().eq_ignore_ascii_case("leader");
         let state = if line.accept_synonyms(CAUGHT_UP) {
             let with = line.after_keyword(&["with"], ServerSelector::parse)?;
             ServerState::SameLog(with.unwrap_or(ServerSelector::Leader))
@@ -118,7 +120,10 @@ impl ServerState {
         } else if let Some((_, state)) = STATES.iter().find(|(words, _)| line.accept_any(words)) {
             state.clone()
         } else if line.accept_any(LEADS) {
-            ServerState::Leads(line.optional_term()?)
+            match line.optional_term()? {
+                None if names_the_leader => ServerState::IsTheLeader,
+                term => ServerState::Leads(term),
+            }
         } else if line.accept_any(&["is a candidate", "is candidate", "stands"]) {
             ServerState::IsCandidate(line.optional_term()?)
         } else if line.accept_synonyms(&["follows nobody"]) {

@@ -25,7 +25,9 @@ impl Condition {
             let who = ServerSelector::parse_after_somebody(line)?;
             let of_anybody = Condition::parse_server_predicate(line, vec![who], is_awaited)?;
             return Ok(match of_anybody {
-                Condition::Server(ServerSelector::Anybody, ServerState::Leads(None)) => Condition::NobodyLeads,
+                Condition::Server(ServerSelector::Anybody, ServerState::Leads(None) | ServerState::IsTheLeader) => {
+                    Condition::NobodyLeads
+                }
                 condition => Condition::Not(Box::new(condition)),
             });
         }
@@ -215,7 +217,7 @@ fn parse_positive_predicate(line: &mut Line<'_>, count_is_minimum: bool) -> Resu
     } else {
         let state = ServerState::parse(line)?;
         Box::new(move |who| match state {
-            ServerState::Leads(_) => Condition::Server(any_in_zone(who), state.clone()),
+            ServerState::Leads(_) | ServerState::IsTheLeader => Condition::Server(any_in_zone(who), state.clone()),
             _ => Condition::Server(who, state.clone()),
         })
     })
@@ -234,6 +236,7 @@ fn parse_past_state(line: &mut Line<'_>, is_awaited: bool) -> Result<Option<Pred
     // Only a state that the grammar words in the present matches here. "did commit 2" is left to "committed 2".
     let term = match ahead.quiet_copy().optional(ServerState::parse) {
         Some(ServerState::Leads(term)) => term,
+        Some(ServerState::IsTheLeader) => None,
         Some(_) => return Err(line.error(ParseErrorKind::Invalid(mistakes::past_state()))),
         None => return Ok(None),
     };

@@ -9,65 +9,85 @@
 use raft_core::NodeId;
 use raft_sim::{ClientId, World};
 
-use super::{Context, Counterpart, Polarity};
+use super::{Context, Counterpart, Polarity, Subject};
 use crate::condition::{ClientState, EventFilter, ServerEvent};
-use crate::message_filter::MessageFate;
+use crate::message_filter::{MessageFate, MessageKind};
 use crate::server_selector::{ServerSelector, Status};
 use crate::tally::{Events, Participant, PastRole};
 use crate::times::Times;
 use crate::truth::{Truth, Unknown};
 
+/// The two sides of a verb. In "S1 sent a vote to S2", S1 is the subject and S2 is the peer.
+#[derive(Clone, Copy)]
+enum Side {
+    Subject,
+    Peer,
+}
+
 impl EventFilter {
     pub(super) fn has_happened(
         &self,
-        who: &ServerSelector,
+        subject: Subject<'_>,
         times: Times,
         polarity: Polarity,
         context: Context<'_>,
     ) -> Truth {
         let Context { world, tally, since } = context;
+        let Subject { who, verb } = subject;
         let events = tally.server_events(self, since);
-        let subject = Readings::of_subject(who, self, world);
+        let subjects = Readings::of_subject(who, self, world);
         let peers = Readings::of(self.peers(), world);
-        check_readings(events, &subject, &peers)?;
+        check_readings(events, &subjects, &peers)?;
 
-        let is_past = !matches!(subject.chosen, Reading::Servers(_));
+        let is_past = !matches!(subjects.chosen, Reading::Servers(_));
         if !is_past && who.role() == Some(Role::Down) && who.ids(world).is_empty() {
             return Err(Unknown::UnclearRole);
         }
         let who = if is_past { &ServerSelector::Anybody } else { who };
+        let subject = Subject { who, verb };
         let fits = |on: Option<NodeId>, peer: Option<NodeId>| {
             Ok(times.fit(events.count(|event| {
                 is_server(event.on, on)
                     && is_server(event.peer, peer)
-                    && subject.chosen.includes(event.on)
+                    && (!is_past || subjects.chosen.includes(event.on))
                     && peers.chosen.includes(event.peer)
             })))
         };
         match self.peers() {
             // In "got a vote from everybody", the event must involve each server of the group.
-            Some(group) if polarity.checks_each(group) => who.holds_as_subject(None, world, |on| {
+            Some(group) if polarity.checks_each(group) => subject.holds(None, world, |on| {
                 let counterpart = Counterpart {
                     id: on,
-                    supports_itself: self.is_support(),
+                    supports_itself: self.is_own_support(on, Side::Subject, context),
                 };
                 group.holds_for_others(counterpart, world, |peer| fits(Some(on), Some(peer)))
             }),
             // "somebody crashed twice" adds up the events of all servers.
-            _ if *who == ServerSelector::Anybody => fits(None, None),
+            _ if *who == ServerSelector::Anybody => verb.apply(fits(None, None)),
             peers => {
-                let counterpart = Counterpart::among(peers, world, |_| self.is_support());
-                who.holds_as_subject(counterpart, world, |on| fits(Some(on), None))
+                let counterpart = Counterpart::among(peers, world, |id| self.is_own_support(id, Side::Peer, context));
+                subject.holds(counterpart, world, |on| fits(Some(on), None))
             }
         }
     }
 
-    /// Whether the event is one that a server would also do for itself, like voting or taking entries.
-    fn is_support(&self) -> bool {
-        match self {
-            EventFilter::Event(event, _) => matches!(event, ServerEvent::Granted | ServerEvent::GrantedPreVote),
-            EventFilter::Message(fate, filter) => *fate != MessageFate::Missed && !filter.is_refusal(),
-        }
+    /// Whether the server on one side of this event also does the other side's part for itself. A leader or a candidate
+    /// has what it proposes and agrees with it, but a follower sends itself no entries.
+    fn is_own_support(&self, id: NodeId, side: Side, context: Context<'_>) -> bool {
+        let (kind, fate) = match self {
+            EventFilter::Event(ServerEvent::Granted, _) => (MessageKind::Vote, MessageFate::Sent),
+            EventFilter::Event(ServerEvent::GrantedPreVote, _) => (MessageKind::PreVote, MessageFate::Sent),
+            EventFilter::Event(..) => return false,
+            EventFilter::Message(fate, filter) => (filter.kind(), *fate),
+        };
+        let has_right_direction = match (fate, side) {
+            (MessageFate::Sent, Side::Subject) | (MessageFate::Received, Side::Peer) => kind.is_proposal(),
+            (MessageFate::Sent, Side::Peer) | (MessageFate::Received, Side::Subject) => kind.is_consent(),
+            (MessageFate::Missed, _) => false,
+        };
+        // A two-stage candidate may have given its vote away, and a plain "message" does not imply any role.
+        let needs_own_vote = matches!(kind, MessageKind::Vote | MessageKind::Message);
+        has_right_direction && (!needs_own_vote || context.tally.latest().has_voted_for_itself(id))
     }
 
     pub(crate) fn count_on(&self, id: NodeId, context: Context<'_>) -> usize {
@@ -131,8 +151,8 @@ enum Reading {
     Servers(Vec<NodeId>),
     /// Any server that had the role when the event happened.
     AtTheTime(Role),
-    /// Any server that had the role at the time, or is among these that have it now.
-    AtAnyTime(Role, Vec<NodeId>),
+    /// Any server that had the role at the time, except these, which have it now.
+    Formerly(Role, Vec<NodeId>),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -173,7 +193,7 @@ impl Readings {
         }
         let mut readings = Readings::of(Some(who), world);
         if let (Some(role), Some(_)) = (who.role(), &readings.other) {
-            readings.other = Some(Reading::AtAnyTime(role, who.all_with_role(world)));
+            readings.other = Some(Reading::Formerly(role, who.all_with_role(world)));
         }
         readings
     }
@@ -191,8 +211,8 @@ impl Reading {
             (Reading::Servers(ids), Some(server)) => ids.contains(&server.id),
             (Reading::AtTheTime(Role::Up(role)), Some(server)) => server.role == *role,
             (Reading::AtTheTime(Role::Down), Some(server)) => server.is_down,
-            (Reading::AtAnyTime(role, current), Some(server)) => {
-                current.contains(&server.id) || Reading::AtTheTime(*role).includes(participant)
+            (Reading::Formerly(role, current), Some(server)) => {
+                !current.contains(&server.id) && Reading::AtTheTime(*role).includes(participant)
             }
         }
     }

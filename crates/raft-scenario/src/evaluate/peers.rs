@@ -16,7 +16,7 @@ use raft_core::NodeId;
 use raft_sim::World;
 
 use crate::server_selector::ServerSelector;
-use crate::truth::Truth;
+use crate::truth::{self, Truth};
 
 /// Whether a condition is inside a negation. As in English, "sent a vote to S2, S3" means both servers, and "never sent
 /// a vote to S2, S3" means neither.
@@ -27,6 +27,13 @@ pub(super) enum Polarity {
 }
 
 impl Polarity {
+    pub(super) fn apply(self, truth: Truth) -> Truth {
+        match self {
+            Polarity::Positive => truth,
+            Polarity::Negated => truth::not(truth),
+        }
+    }
+
     /// Whether these peers must be checked one by one. Otherwise, any of them will do, as for "somebody" or a zone.
     pub(super) fn checks_each(self, peers: &ServerSelector) -> bool {
         match peers {

@@ -39,6 +39,7 @@ impl ServerState {
         Ok(match self {
             Self::Not(state) => !state.evaluate(id, Polarity::Negated, context)?,
             Self::Leads(term) => leader.is_some() && in_term(term),
+            Self::IsTheLeader => world.leader() == Some(id),
             Self::IsCandidate(term) => matches!(role, Some(Role::Candidate(_))) && in_term(term),
             Self::Follows(None) => matches!(role, Some(Role::Follower(_))),
             Self::Follows(who) => polarity.refers_to(who.as_ref(), role.and_then(followed_leader), world)?,

@@ -7,12 +7,12 @@
 //! | "a majority"                                      | more than half of the voters                         |
 //! | "a follower", "a candidate", "the crashed server" | the first; it is unknown if it does only for another |
 //!
-//! `events.rs` decides at which time a role is looked up for a past event. `tests/subjects.rs` checks every subject
-//! against this table.
+//! `events.rs` decides at which time a role is looked up for a past event. `tests/verdicts.txt` freezes the results.
 
 use raft_core::NodeId;
 use raft_sim::World;
 
+use super::Polarity;
 use crate::server_selector::{ServerSelector, Status};
 use crate::truth::{self, Truth, Unknown};
 
@@ -21,7 +21,7 @@ use crate::truth::{self, Truth, Unknown};
 #[derive(Clone, Copy)]
 pub(super) struct Counterpart {
     pub(super) id: NodeId,
-    /// Whether it counts toward a majority. A server supports itself, but never refuses or misses itself.
+    /// Whether it counts toward a majority without being asked, as a candidate does among those that granted it a vote.
     pub(super) supports_itself: bool,
 }
 
@@ -47,29 +47,43 @@ impl Counterpart {
     }
 }
 
-impl ServerSelector {
-    /// Whether a condition holds with these servers as its subject.
-    pub(super) fn holds_as_subject(
-        &self,
+/// The servers before a verb.
+#[derive(Clone, Copy)]
+pub(super) struct Subject<'a> {
+    pub(super) who: &'a ServerSelector,
+    pub(super) verb: Polarity,
+}
+
+impl Subject<'_> {
+    /// Whether the condition holds, given the servers of which its plain verb is true.
+    pub(super) fn holds(
+        self,
         counterpart: Option<Counterpart>,
         world: &World,
-        holds: impl Fn(NodeId) -> Truth,
+        is_true_of: impl Fn(NodeId) -> Truth,
     ) -> Truth {
+        let Subject { who, verb } = self;
         // A server that the script names is asked even about itself.
-        let may_leave_out = self.is_any() || self.is_group();
-        let truth = match counterpart {
-            Some(counterpart) if may_leave_out => self.holds_for_others(counterpart, world, &holds),
-            _ => self.holds_for(world, &holds),
+        let may_leave_out = who.is_any() || who.is_group();
+        let plain = match counterpart {
+            Some(counterpart) if may_leave_out => who.holds_for_others(counterpart, world, &is_true_of),
+            _ => who.holds_for(world, &is_true_of),
         };
+        if verb.apply(plain)? {
+            // Even a negated verb needs a server that has the role.
+            return Ok(verb == Polarity::Positive || !who.ids(world).is_empty());
+        }
         // "a follower has x=1" could also mean any follower.
-        let mut others = self.all_with_role(world).into_iter().skip(1);
+        let mut others = who.all_with_role(world).into_iter().skip(1);
         let is_counterpart = |id| counterpart.is_some_and(|counterpart| counterpart.id == id);
-        if truth == Ok(false) && others.any(|id| !is_counterpart(id) && holds(id) == Ok(true)) {
+        if others.any(|id| !is_counterpart(id) && verb.apply(is_true_of(id)) == Ok(true)) {
             return Err(Unknown::UnclearRole);
         }
-        truth
+        Ok(false)
     }
+}
 
+impl ServerSelector {
     /// If this stands for the first of the servers with a role, all of them.
     pub(super) fn all_with_role(&self, world: &World) -> Vec<NodeId> {
         match self {
@@ -80,24 +94,18 @@ impl ServerSelector {
         }
     }
 
-    /// Like [`ServerSelector::holds_for`], without asking the counterpart about itself.
+    /// Like [`ServerSelector::holds_for`], for a relation with the counterpart.
     pub(super) fn holds_for_others(
         &self,
         counterpart: Counterpart,
         world: &World,
         holds: impl Fn(NodeId) -> Truth,
     ) -> Truth {
-        let for_itself = match self {
-            Self::Majority => counterpart.supports_itself,
+        self.holds_for(world, |id| match self {
+            _ if id != counterpart.id => holds(id),
+            Self::Majority => Ok(counterpart.supports_itself || holds(id)?),
             // The value that leaves the result to the others.
-            _ => !self.is_any(),
-        };
-        self.holds_for(world, |id| {
-            if id == counterpart.id {
-                Ok(for_itself)
-            } else {
-                holds(id)
-            }
+            _ => Ok(!self.is_any()),
         })
     }
 

@@ -64,6 +64,24 @@ impl MessageKind {
         Err(error)
     }
 
+    /// Whether this can be what a leader or a candidate sends to win a majority.
+    pub(crate) fn is_proposal(self) -> bool {
+        use MessageKind::*;
+        matches!(
+            self,
+            Message | RequestVote | RequestPreVote | AppendEntries | Entries | Heartbeat | Snapshot
+        )
+    }
+
+    /// Whether this can be a reply that agrees to a proposal.
+    pub(crate) fn is_consent(self) -> bool {
+        use MessageKind::*;
+        matches!(
+            self,
+            Message | Vote | PreVote | Acknowledgement | SnapshotAcknowledgement
+        )
+    }
+
     pub(super) fn fits(self, packet: &Packet) -> bool {
         let body = match packet {
             Packet::Raft(message) => &message.body,

@@ -153,7 +153,9 @@ impl EventTally {
                 self.add_event_with_peer(ServerEvent::Denied(Some(by.into())), on, Some(to));
                 (ServerEvent::Denied(None), Some(to))
             }
+            Reason::ElectionDelayEnded { own_vote: false, .. } => (ServerEvent::BecameCandidate, None),
             Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | TimeoutNowReceived { .. } => {
+                self.latest.self_voters.extend(on);
                 (ServerEvent::BecameCandidate, None)
             }
             Reason::Elected { term, .. } => {
