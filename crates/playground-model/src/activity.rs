@@ -89,6 +89,8 @@ pub struct EntryView {
     pub state: EntryState,
     /// Whether the leader has a different entry at this index.
     pub differs: bool,
+    /// Whether the entry repeats a request from earlier in its log.
+    pub is_copy: bool,
 }
 
 /// What a server knows about an entry in its log.

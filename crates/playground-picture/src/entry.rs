@@ -89,6 +89,7 @@ impl Picture {
 
         let mut lines = match &*entry.label {
             NO_OP_LABEL => vec![(self.localize(&controls::no_op()), small)],
+            label if entry.is_copy => vec![(label.to_owned(), Font::italic(metrics.entry.size()))],
             label => vec![(label.to_owned(), metrics.entry)],
         };
         if shows_term && has_term {

@@ -97,8 +97,8 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             ..blank_chip(EntryState::Uncommitted)
         }),
         Sign::NoOp => chip_sample(Chip::no_op(FONT, lang)),
-        // The remaining signs appear only in the page's log table.
         Sign::Copy => Sample::of(&Glyph::plain_text("𝑥".to_owned(), FONT, INK)),
+        // The remaining signs appear only in the page's log table.
         Sign::CommitIndex | Sign::MatchIndex | Sign::NextIndex => {
             let triangle = polyline(&[(0.0, -5.0), (5.5, 4.5), (-5.5, 4.5)]) + "Z";
             Sample::square([Shape::filled(triangle, INK)])

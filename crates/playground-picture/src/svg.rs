@@ -203,6 +203,7 @@ fn label_element(label: &Label, colors: Colors) -> Element {
         .with_some("font-family", label.font.is_code.then_some(crate::layout::CODE_FAMILY))
         .with("font-size", tenths(label.font.size()))
         .with("font-weight", if label.font.is_bold { "700" } else { "400" })
+        .with_some("font-style", label.font.is_italic.then_some("italic"))
         .with("fill", colors.of(label.color));
 
     // A single character keeps its natural width, and so does a text whose width is only an estimate.

@@ -320,5 +320,6 @@ fn entry_view(row: &LogRow, index: u64) -> Option<EntryView> {
             EntryState::of(entry.durable, entry.committed)
         },
         differs: row.differs(index),
+        is_copy: entry.is_copy,
     })
 }

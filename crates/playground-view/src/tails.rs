@@ -27,6 +27,7 @@ fn tail(world: &World, server: &Server, longest: u64, leader: Option<&Node<kv::C
         let leaders_entry = leader.and_then(|leader| leader.log().get(index));
         Some(EntryView {
             differs: leaders_entry.is_some_and(|other| other != entry),
+            is_copy: label::original(index, |earlier| log.get(earlier)).is_some(),
             ..entry_view(world, index, entry, entry_state(world, server, index))
         })
     })
@@ -52,6 +53,7 @@ pub(super) fn entry_view(world: &World, index: Index, entry: &Entry<kv::Command>
         change: matches!(entry.payload, Payload::Configuration(_)).then(|| member_change(world, index, entry)),
         state,
         differs: false,
+        is_copy: false,
     }
 }
 

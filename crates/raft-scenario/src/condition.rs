@@ -243,7 +243,9 @@ pub enum ServerEvent {
     /// As leader, it did not commit an entry because the entry is from an earlier term.
     HeldCommitBack,
     Applied(Index),
-    /// It applied an entry that writes this value.
+    /// It applied an entry with this write, even if that had no effect.
+    CommittedWrite(Arc<str>, Arc<str>),
+    /// It applied this write, and the write took effect.
     AppliedWrite(Arc<str>, Arc<str>),
     InstalledSnapshot,
     /// As leader, it stepped down because it had not heard from a majority.

@@ -181,7 +181,7 @@ impl EventFilter {
                     .flat_map(|disk| (1..).map(Index).zip(disk.log.iter().copied()));
                 entries.filter(|(index, _)| index == wanted).any(is_committed)
             }
-            EventFilter::Event(ServerEvent::AppliedWrite(key, value), _) => {
+            EventFilter::Event(ServerEvent::CommittedWrite(key, value), _) => {
                 context.tally.positions_of(key, value).any(is_committed)
             }
             _ => false,

@@ -160,7 +160,7 @@ impl EventTally {
         match filter {
             EventFilter::Event(event, _) => {
                 // An applied write is recognized by its position in the log, so track that too.
-                if let ServerEvent::AppliedWrite(key, value) = event {
+                if let ServerEvent::AppliedWrite(key, value) | ServerEvent::CommittedWrite(key, value) = event {
                     self.write_positions.entry((key.clone(), value.clone())).or_default();
                 }
                 self.counts.entry(CountKey::Server(event.clone())).or_default();

@@ -164,7 +164,12 @@ pub enum EventKind {
         seq: Seq,
     },
     /// The server applied an entry to its state machine.
-    Applied { index: Index, term: Term },
+    Applied {
+        index: Index,
+        term: Term,
+        /// Whether the entry wrote a value. A no-op, a skipped retry and a failed compare-and-set write none.
+        took_effect: bool,
+    },
     /// The leader appended a client's command to its log.
     Proposed { index: Index, term: Term },
     /// The server refused a request. If the event has no server, the cluster had no leader.

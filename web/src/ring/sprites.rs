@@ -111,11 +111,12 @@ impl Step {
 
     fn of_label(label: Label, style: &CanvasStyle) -> Step {
         let weight = if label.font.is_bold { 700 } else { 400 };
+        let slant = if label.font.is_italic { "italic " } else { "" };
         let size = tenths(label.font.size());
         // A halo is an outline that keeps the text readable on top of lines.
         let halo = label.halo.map(|color| Pen::new(color, Label::HALO_WIDTH));
         Step {
-            font: Some(format!("{weight} {size}px {FONT_FAMILY}")),
+            font: Some(format!("{slant}{weight} {size}px {FONT_FAMILY}")),
             place: [label.center.x, label.baseline(), label.width()],
             fill: Some(style.color_index(label.color)),
             pen: halo.map(|pen| style.encode_pen(pen, PEN_SCALE)),

@@ -46,6 +46,7 @@ const NO_BREAK_SPACE: char = '\u{a0}';
 pub struct Font {
     size_tenths: u16,
     pub is_bold: bool,
+    pub is_italic: bool,
     pub is_code: bool,
 }
 
@@ -54,6 +55,7 @@ impl Font {
         Font {
             size_tenths: (size * 10.0) as u16,
             is_bold: false,
+            is_italic: false,
             is_code: false,
         }
     }
@@ -61,6 +63,13 @@ impl Font {
     pub const fn bold(size: f64) -> Font {
         Font {
             is_bold: true,
+            ..Font::regular(size)
+        }
+    }
+
+    pub const fn italic(size: f64) -> Font {
+        Font {
+            is_italic: true,
             ..Font::regular(size)
         }
     }

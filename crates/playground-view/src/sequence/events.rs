@@ -50,6 +50,8 @@ pub(super) struct Listener {
     answers: Vec<AnswerInFlight>,
     /// The last entry that each leader could not commit.
     held_commits: HashMap<u64, Index>,
+    /// The commit that a follower has just learned of, until it has applied the last entry.
+    learned_commit: Option<LearnedCommit>,
     /// The step in which a leader began a round of heartbeats for a read.
     read_step: Option<u64>,
     /// The step of the last command.
@@ -61,6 +63,13 @@ struct PendingWrite {
     server: u64,
     seq: Seq,
     entries: Text,
+}
+
+#[derive(Debug)]
+struct LearnedCommit {
+    last: Index,
+    /// The indexes of the writes that have taken effect so far.
+    written: Vec<u64>,
 }
 
 #[derive(Debug)]
@@ -86,6 +95,7 @@ impl Listener {
             last_requests: world.calls().map(|(client, serial, _)| (client, serial)).collect(),
             answers: Vec::new(),
             held_commits: HashMap::new(),
+            learned_commit: None,
             read_step: None,
             operator_step: None,
         }
@@ -99,6 +109,7 @@ impl Listener {
             EventKind::Sent { .. } if let Some(decision) = event.reason => self.recorder.caused_by(decision.0),
             EventKind::Sent { .. }
             | EventKind::Because(_)
+            | EventKind::Applied { .. }
             | EventKind::Refused { .. }
             | EventKind::ReadRefused { .. }
             | EventKind::Answered { .. }
@@ -164,6 +175,7 @@ impl Listener {
         match event.kind {
             // The server's decisions and messages
             EventKind::Because(reason) => self.observe_decision(world, server, event.step, reason),
+            EventKind::Applied { index, took_effect, .. } => self.observe_apply(world, id, index, took_effect),
             EventKind::Sent { message, to } => {
                 self.observe_send(world, server, message, to);
                 // Heartbeats are routine, but those that confirm a read must be shown.

@@ -205,6 +205,16 @@ pub(super) fn entries_of(world: &World, server: u64, first: u64, last: u64) -> T
     names.unwrap_or_else(|| name_by_index(first, last))
 }
 
+/// Names a server's entries at these ascending indexes, or the range that they span if they are many.
+pub(super) fn entries_at(world: &World, server: u64, indexes: &[u64]) -> Option<Text> {
+    if indexes.len() > NAMED_ENTRIES_MAX {
+        return Some(name_by_index(*indexes.first()?, *indexes.last()?));
+    }
+    let runs = indexes.chunk_by(|index, next| index + 1 == *next);
+    runs.map(|run| entries_of(world, server, run[0], run[run.len() - 1]))
+        .reduce(words::with_comma)
+}
+
 fn name_entry_at(world: &World, server: u64, index: Index) -> Text {
     entries_of(world, server, index.0, index.0)
 }

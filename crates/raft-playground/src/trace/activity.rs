@@ -70,6 +70,7 @@ pub(super) fn entry_view(run: &PreparedRun, id: EntryId, state: EntryState) -> E
         change: None,
         state,
         differs: false,
+        is_copy: false,
     }
 }
 

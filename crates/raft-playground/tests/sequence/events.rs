@@ -213,3 +213,28 @@ fn only_a_client_without_an_answer_times_out() {
     assert!(times_out("crash S2"));
     assert!(!times_out("heal"));
 }
+
+#[test]
+fn a_retry_is_applied_only_without_the_rule_against_it() {
+    for (setting, expected) in [("", 1), ("without: deduplicate-retries\n", 2)] {
+        let script = format!(
+            "version: 2\ntitle: t\nservers: 3\nleader: S1\ntimeouts: manual\nlayers: +values\n{setting}\
+             at 0 ms: isolate S3; drop the next answer; write k=5 to S1\n\
+             when c1 was told k=5: heal everything\nwhen S3 applied 3: say: Done."
+        );
+        let example = Rc::new(crate::authoring::played(&script).example);
+        let mut session = shown(Session::new(1));
+        session.update(Action::OpenExample { example, stop: 0 });
+        session.update(Action::GoToStop(0));
+        let rows = rows(&drawing(&mut session));
+        let applies = rows.iter().filter(|row| row.contains("S3") && row.contains("applies"));
+        assert_eq!(
+            applies.flat_map(|row| row.matches("k=5")).count(),
+            expected,
+            "{rows:#?}"
+        );
+
+        let on_ring = &session.scene().activity.tails[2];
+        assert_eq!([2, 3].map(|index| on_ring.get(index).unwrap().is_copy), [false, true]);
+    }
+}

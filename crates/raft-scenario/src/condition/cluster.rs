@@ -83,7 +83,10 @@ pub(super) fn parse_cluster_phrase(line: &mut Line<'_>) -> Option<Condition> {
 
 /// Parses "x=1 is committed" or "entry 2 is not committed". An entry is committed once any server has applied it.
 pub(super) fn parse_committed(line: &mut Line<'_>) -> Result<Condition, ParseError> {
-    let event = ServerEvent::parse_applied(line)?;
+    let event = match ServerEvent::parse_applied(line)? {
+        ServerEvent::AppliedWrite(key, value) => ServerEvent::CommittedWrite(key, value),
+        event => event,
+    };
     let start = *line;
     let negation = Negation::parse(line);
     if !line.accept_synonyms(&["was committed", "has been committed"]) {

@@ -84,10 +84,17 @@ impl EventTally {
         let on = event.server;
         match &event.kind {
             EventKind::Because(reason) => self.count_reason(on, *reason),
-            EventKind::Applied { index, term } => {
+            EventKind::Applied {
+                index,
+                term,
+                took_effect,
+            } => {
                 self.add_event(ServerEvent::Applied(*index), on);
                 if let Some((key, value)) = self.writes_by_position.get(&(*index, *term)).cloned() {
-                    self.add_event(ServerEvent::AppliedWrite(key, value), on);
+                    if *took_effect {
+                        self.add_event(ServerEvent::AppliedWrite(key.clone(), value.clone()), on);
+                    }
+                    self.add_event(ServerEvent::CommittedWrite(key, value), on);
                 }
             }
             EventKind::Refused { .. } | EventKind::ReadRefused { .. } => {

@@ -21,7 +21,8 @@ variants!(EventKind {
     9 = Undeliverable { message, from },
     10 = WriteIssued { seq, entries },
     11 = WriteDurable { seq },
-    12 = Applied { index, term },
+    // `took_effect` follows from the entries applied so far.
+    12 = Applied { index, term; took_effect },
     13 = Proposed { index, term },
     14 = Refused { why },
     15 = Because(reason),

@@ -197,7 +197,13 @@ impl World {
         }
 
         let term = entry.term;
-        let applied = self.emit(Some(cause), Some(id), EventKind::Applied { index, term }, observer);
+        let took_effect = outcome == Some(Outcome::Done(kv::Answer::Written));
+        let kind = EventKind::Applied {
+            index,
+            term,
+            took_effect,
+        };
+        let applied = self.emit(Some(cause), Some(id), kind, observer);
         self.check_properties(applied, observer, |properties, servers, found| {
             properties.entry_applied(&servers[pos], index, entry, applied, found);
         });

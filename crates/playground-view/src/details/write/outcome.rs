@@ -29,7 +29,7 @@ pub(super) fn outcome(
 
     // The entry is lost for good once another entry has been applied at its index.
     let replacing_term = events.iter().rev().find_map(|event| match event.kind {
-        EventKind::Applied { index, term } if index == position.index && term != position.term => Some(term),
+        EventKind::Applied { index, term, .. } if index == position.index && term != position.term => Some(term),
         _ => None,
     });
     if let Some(term) = replacing_term {

@@ -87,9 +87,8 @@ pub(super) fn deciding_entry(request: &RequestHistory, events: &[Event]) -> Opti
 
 /// The event in which any server first applied the entry.
 pub(super) fn first_applied<'a>(events: &'a [Event], entry: &AppendedEntry) -> Option<&'a Event> {
-    let applied = EventKind::Applied {
-        index: entry.index,
-        term: entry.term,
-    };
-    events.iter().find(|event| event.kind == applied)
+    events.iter().find(|event| match event.kind {
+        EventKind::Applied { index, term, .. } => (index, term) == (entry.index, entry.term),
+        _ => false,
+    })
 }

@@ -332,7 +332,7 @@ fn learned_by_others(events: &[Event], entry: &AppendedEntry, except: NodeId) ->
     let is_committed = first_applied(events, entry).is_some();
     for event in events {
         let has_entry = match event.kind {
-            EventKind::Applied { index, term } => (index, term) == (entry.index, entry.term),
+            EventKind::Applied { index, term, .. } => (index, term) == (entry.index, entry.term),
             EventKind::Restored { last } => is_committed && last.index >= entry.index,
             _ => false,
         };

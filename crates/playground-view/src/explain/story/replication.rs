@@ -158,7 +158,13 @@ impl StepContext<'_> {
         if let Some(Payload::NoOp | Payload::Configuration(_)) = self.payload(id, first, last) {
             return None;
         }
-        let what = story::applied(id.0, self.entries_name(id, first, last));
+        // "Applied x=1" would say that the write took effect.
+        let entries = if self.has_written_value(id) {
+            self.entries_name(id, first, last)
+        } else {
+            label::entries_name(None, first, last)
+        };
+        let what = story::applied(id.0, entries);
         let line = Story { what, ..line }.of_kind(Consequence);
 
         // If the only applied entry repeats an earlier write, say that it had no effect.
@@ -169,6 +175,12 @@ impl StepContext<'_> {
             return Some(line.and(reasons::without_effect(original.0)));
         }
         Some(line)
+    }
+
+    /// Whether a write took effect on a server in this step.
+    pub(super) fn has_written_value(&self, server: NodeId) -> bool {
+        let mut events = self.events.iter().filter(|event| event.server == Some(server));
+        events.any(|event| matches!(event.kind, EventKind::Applied { took_effect: true, .. }))
     }
 
     /// The first and the last entry that a server applied in this step.

@@ -14,7 +14,7 @@ use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted};
 use raft_core::{EntriesRejection, IgnoreReason, Index, Payload, Reason};
 use raft_sim::{Server, World};
 
-use super::{Listener, are_no_ops, log_of};
+use super::{LearnedCommit, Listener, are_no_ops, log_of};
 use crate::sequence::messages::{self, entries_of};
 
 impl Listener {
@@ -91,7 +91,13 @@ impl Listener {
 
             // Commits
             Reason::MajorityMatched { index, servers, .. } => self.observe_commit(world, server, index, servers),
-            Reason::CommitLearned { index, .. } => self.observe_learned_commit(world, server, index),
+            Reason::CommitLearned { index, .. } => {
+                self.advance_commit(id, index);
+                self.learned_commit = Some(LearnedCommit {
+                    last: index,
+                    written: Vec::new(),
+                });
+            }
             // The leader cannot commit an entry from an earlier term (§5.4.2). Do not repeat that for the same entry.
             Reason::CommitHeld { index, entry_term, .. } if self.held_commits.get(&id) != Some(&index) => {
                 self.held_commits.insert(id, index);
@@ -151,17 +157,14 @@ impl Listener {
         self.add_badge(id, badge);
     }
 
-    /// A follower learns of a commit. It gets a badge only if there is a write to apply.
-    fn observe_learned_commit(&mut self, world: &World, server: &Server, index: Index) {
-        let id = server.id().0;
-        let first = self.advance_commit(id, index);
-        let is_write = |index| {
-            world
-                .entry(server.id(), Index(index))
-                .is_some_and(|entry| matches!(entry.payload, Payload::Command(_)))
-        };
-        if let Some(first_write) = (first..=index.0).find(|&index| is_write(index)) {
-            let entries = entries_of(world, id, first_write, index.0);
+    /// A follower that learns of a commit gets one badge for the writes that take effect, if any do.
+    pub(super) fn observe_apply(&mut self, world: &World, id: u64, index: Index, took_effect: bool) {
+        if took_effect && let Some(commit) = &mut self.learned_commit {
+            commit.written.push(index.0);
+        }
+        if let Some(commit) = self.learned_commit.take_if(|commit| commit.last == index)
+            && let Some(entries) = messages::entries_at(world, id, &commit.written)
+        {
             self.add_fact(id, words::applies(entries), Layers::APPLYING);
         }
     }

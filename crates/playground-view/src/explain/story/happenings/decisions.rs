@@ -144,7 +144,7 @@ impl StepContext<'_> {
             Reason::CommitHeld { index, .. } => about(index, index, &|load| {
                 (load == Load::Writes).then_some(What::HoldsCommit)
             }),
-            Reason::CommitLearned { .. } => {
+            Reason::CommitLearned { .. } if self.has_written_value(server) => {
                 let EntryRange { first, last } = self.applied_range(server)?;
                 about(first, last, &|load| (load == Load::Writes).then_some(What::Applies))
             }
