@@ -22,12 +22,11 @@ pub fn why_without(rule: Rule, usual: Option<Text>) -> Text {
     }
 }
 
-/// The disabled rule, if any, that lets a joint configuration decide without both majorities. `Majority` comes first,
-/// because the sentence about the other rule assumes it.
-pub fn missing_joint_rule(rules: Rules) -> Option<Rule> {
-    [Rule::Majority, Rule::OverlappingMajorities]
+/// Whether a server needs a real majority: more than half of the voters, on both sides of a joint configuration.
+pub fn needs_real_majority(rules: Rules) -> bool {
+    [Rule::Majority, Rule::OverlappingMajorities, Rule::OnlyVotersCount]
         .into_iter()
-        .find(|&rule| !rules.has(rule))
+        .all(|rule| rules.has(rule))
 }
 
 /// A sentence of the form "Without the rule …, …".

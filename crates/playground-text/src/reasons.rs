@@ -174,6 +174,8 @@ crate::texts! {
     /// Explains a commit that has to wait.
     of_earlier_term(entry_term, current_term) = "The entry is stored on a majority but is from term {entry_term}, so this leader can only commit it along with an entry from its current term, {current_term}.",
         "它已在过半节点上落盘，但属于任期 {entry_term}：要等本任期（{current_term}）的条目过半，才能随之提交。";
+    waits_for_own_term(entry_term, current_term) = "The entry is from term {entry_term}, so this leader can only commit it along with an entry from its current term, {current_term}.",
+        "该条目属于任期 {entry_term}，只能随本任期（{current_term}）的条目一起提交。";
     /// Explains applied entries.
     leader_committed(from, index) = "{from:name} told it that all entries up to {index} are committed.", "{from:name} 通知它：条目 {index} 及之前的条目都已提交。";
     without_effect(first) = "This entry duplicates entry {first}, so applying it changes nothing.",

@@ -38,6 +38,14 @@ pub(super) fn electorate(configuration: &Configuration, rules: Rules) -> Elector
     Electorate { groups }
 }
 
+/// How many servers must agree under the given rules; `None` if two groups must.
+pub(super) fn quorum_size(configuration: &Configuration, rules: Rules) -> Option<u64> {
+    match electorate(configuration, rules).groups[..] {
+        [(_, needed)] => Some(needed),
+        _ => None,
+    }
+}
+
 /// The size of a group's smallest quorum. This asks the core, because a disabled rule can lower it.
 fn votes_needed(voters: &[NodeId], rules: Rules) -> Option<usize> {
     let group = Configuration::new(voters.iter().copied());

@@ -16,6 +16,7 @@ use raft_sim::{Timeline, World};
 use super::role_history::{RoleMilestone, last_role_change};
 use crate::explain::decision::Decision;
 use crate::majorities::members_for;
+use crate::majorities::quorum_size;
 
 pub(super) fn role_diagram(timeline: &Timeline, server: &raft_sim::Server) -> RoleDiagram {
     let settings = server.node().map_or(timeline.world().settings(), Node::settings);
@@ -116,6 +117,11 @@ fn explain_change(
         (reasons::made_to_time_out(), section)
     } else if won_in_joint_consensus && matches!(reason, Reason::Elected { .. }) {
         (reasons::both_majorities_voted(), Some(Paper("6")))
+    } else if let Reason::Elected { votes, .. } = reason
+        && let Some(victory) = server.victory()
+        && let Some(needed) = quorum_size(&victory.configuration, victory.rules)
+    {
+        (words::won(votes, needed), Some(Paper("5.2")))
     } else {
         explain_reason(from, &reason)
     }

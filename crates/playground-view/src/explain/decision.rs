@@ -11,14 +11,15 @@ mod transfers;
 use std::fmt;
 
 use playground_model::Section;
-use playground_model::rule_off::{missing_joint_rule, why_without};
-use playground_text::{Lang, Text, story};
+use playground_model::rule_off::{needs_real_majority, why_without};
+use playground_text::{Lang, Text, reasons, server, story};
 use raft_core::aliases::{
     NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, TimeoutNowReceived, TimeoutNowSent,
 };
 use raft_core::{Command, Node, NodeId, Reason, Rule};
 
 use super::refusals::ignored;
+use crate::majorities::quorum_size;
 
 /// What [`Reason::VotesAskedAgain`] means, which depends on the server's role.
 pub(crate) fn requested_again(server: u64, voters: u64, is_pre_vote: bool) -> Text {
@@ -51,8 +52,8 @@ impl Decision {
             let is_pre_vote = matches!(node.role(), raft_core::Role::PreCandidate(_));
             decision.what = requested_again(node.id().0, servers, is_pre_vote);
         }
-        if let Reason::ConfigurationInForce { joint: true, .. } = reason {
-            return decision.without(missing_joint_rule(node.settings().rules));
+        if !needs_real_majority(node.settings().rules) {
+            decision.why = why_with_other_quorum(node, reason, decision.why);
         }
         decision
     }
@@ -170,6 +171,25 @@ impl Decision {
             self.why = Some(why_without(rule, self.why));
         }
         self
+    }
+}
+
+/// Corrects the `usual` reason for a node whose quorum a disabled rule has changed. A [`Reason`] always reports the size
+/// of a real majority, because it is part of a link's hash.
+fn why_with_other_quorum<C: Command>(node: &Node<C>, reason: &Reason, usual: Option<Text>) -> Option<Text> {
+    let needed = || quorum_size(node.configuration(), node.settings().rules);
+    match *reason {
+        Reason::PreVoteCounted { votes, .. } => Some(reasons::pre_votes_so_far(votes, needed()?)),
+        Reason::VoteCounted { votes, .. } => Some(reasons::votes_so_far(votes, needed()?)),
+        Reason::Elected { votes, .. } => Some(server::won(votes, needed()?)),
+        Reason::CommitHeld {
+            entry_term,
+            current_term,
+            ..
+        } => Some(reasons::waits_for_own_term(entry_term.0, current_term.0)),
+        // The commit may have changed the configuration by which the node counted.
+        Reason::MajorityMatched { .. } | Reason::ConfigurationInForce { joint: true, .. } => None,
+        _ => usual,
     }
 }
 

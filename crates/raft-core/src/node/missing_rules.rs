@@ -120,7 +120,7 @@ impl<C: Command> Node<C> {
                 ElectionTimedOut { .. }
                 | Elected { .. }
                 | MajorityMatched { .. }
-                | CommitHeld { .. }
+                | QuorumLost { .. }
                 | ReadConfirmed { .. },
             )
             | (ConfigurationWhenAppended, ConfigurationInForce { .. })

@@ -122,12 +122,7 @@ impl StepContext<'_> {
             Reason::MajorityMatched { index, .. } => self.committed_line(server, index, line)?,
             Reason::CommitLearned { .. } => self.commit_learned_line(server, line)?,
             Reason::Appended { index, .. } => self.appended_line(server, index, line)?,
-            Reason::ConfigurationInForce {
-                index,
-                joint,
-                voters: 1..,
-                ..
-            } => self.configuration_line(server, index, joint, line),
+            Reason::ConfigurationInForce { index, voters: 1.., .. } => self.configuration_line(server, index, line),
             ReadIndexStarted { .. } if self.is_sole_voter(server) => line.because(reasons::sole_voter()),
             Reason::Compacted { .. } | Reason::SnapshotInstalled { .. } => line.of_kind(MinorNews),
             _ => line,

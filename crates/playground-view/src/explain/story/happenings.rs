@@ -84,10 +84,16 @@ impl StepContext<'_> {
     }
 
     fn effect_of_missing_rule(&self) -> Option<Happening> {
-        let (server, rule) = self.events.iter().find_map(|event| {
-            let rule = event.missing_rule.or_else(|| self.missing_deduplication(event))?;
-            Some((event.server?, rule))
-        })?;
+        // A leader that steps down does no harm, whomever it has counted.
+        let is_harmless = |event: &Event| matches!(event.kind, EventKind::Because(Reason::QuorumLost { .. }));
+        let (server, rule) = self
+            .events
+            .iter()
+            .filter(|event| !is_harmless(event))
+            .find_map(|event| {
+                let rule = event.missing_rule.or_else(|| self.missing_deduplication(event))?;
+                Some((event.server?, rule))
+            })?;
         let deeds = self.reasons(server).filter_map(|reason| match reason {
             Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } => Some(Deed::Campaigns),
             Reason::Elected { .. } => Some(Deed::Wins),

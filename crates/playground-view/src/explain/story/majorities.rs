@@ -5,12 +5,13 @@
 
 use playground_model::Section::{Dissertation, Paper};
 use playground_model::Story;
-use playground_model::rule_off::missing_joint_rule;
+use playground_model::rule_off::needs_real_majority;
 use playground_text::{Text, reasons, story};
 use raft_core::{Configuration, Index, Node, NodeId, Reason, Rule};
 use raft_sim::{EventKind, kv};
 
 use super::step::StepContext;
+use crate::majorities::quorum_size;
 
 /// A candidate's count of its votes.
 #[derive(Debug)]
@@ -104,7 +105,11 @@ impl StepContext<'_> {
         }
         // If learners count too, a majority of the voters is not what the leader waited for.
         if !members.learners().is_empty() && !world.rules().has(Rule::OnlyVotersCount) {
-            return line;
+            let stored_on = world.stored_on(leader, index);
+            let copies = members.members().filter(|id| stored_on.contains(id)).count() as u64;
+            let needed = quorum_size(members, world.rules()).filter(|&needed| needed <= copies);
+            let why = needed.map(|needed| reasons::replicas(copies, needed));
+            return Story { why, ..line };
         }
         // A leader that the commit has removed no longer knows whom it counted.
         let Some(Majority { names, voters }) = Majority::among(members.voters(), &counted) else {
@@ -132,10 +137,10 @@ impl StepContext<'_> {
         {
             let why = reasons::stored_on_both_majorities(index.0, old.names, old.voters, new.names, new.voters);
             line.because(why).see(Paper("6"))
+        } else if needs_real_majority(self.world().rules()) {
+            line.because(reasons::needs_both_majorities()).see(Paper("6"))
         } else {
-            line.because(reasons::needs_both_majorities())
-                .without(missing_joint_rule(self.world().rules()))
-                .see(Paper("6"))
+            line.see(Paper("6"))
         }
     }
 

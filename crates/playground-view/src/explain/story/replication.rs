@@ -10,7 +10,7 @@
 
 use playground_model::Section::Paper;
 use playground_model::StoryKind::{Appended, Committed, Consequence, Notable};
-use playground_model::rule_off::missing_joint_rule;
+use playground_model::rule_off::needs_real_majority;
 use playground_model::{Story, label};
 use playground_text::{Text, reasons, story};
 use raft_core::{Index, NodeId, Payload, Reason, Rule};
@@ -195,7 +195,7 @@ impl StepContext<'_> {
     }
 
     /// The line about the configuration at `index`, which a server has begun to use.
-    pub(super) fn configuration_line(&self, id: NodeId, index: Index, is_joint: bool, line: Story) -> Story {
+    pub(super) fn configuration_line(&self, id: NodeId, index: Index, line: Story) -> Story {
         // A server can report the configuration that it already had, if it takes the configuration from a snapshot or,
         // with a rule off, only from committed entries.
         let has_installed_snapshot = self
@@ -220,18 +220,16 @@ impl StepContext<'_> {
         // The change has begun but cannot be committed.
         if self.lacks_majority_for(id, index) {
             let what = story::change_is_stuck(id.0);
-            let needs_majority = self.world().rules().has(Rule::Majority);
+            let needs_majority = needs_real_majority(self.world().rules());
             let why = needs_majority.then(|| reasons::change_needs_majority(index.0));
             return Story { what, why, ..line };
         }
 
-        // An ordinary change keeps its generic line, which mentions the relevant rule if that is off.
-        let disabled_rule = if is_joint {
-            missing_joint_rule(self.world().rules())
-        } else {
-            self.if_disabled(Rule::ConfigurationWhenAppended)
-        };
-        line.without(disabled_rule)
+        // The generic reason says that a configuration applies as soon as it is in the log.
+        if waits_for_commit {
+            return Story { why: None, ..line };
+        }
+        line
     }
 
     /// Whether a server deleted entries after `index` in this step.

@@ -35,6 +35,7 @@ pub(super) const CHECKS: Table = &[
     ("counts_missing_copy", counts_missing_copy),
     ("replicas", replicas),
     ("of_earlier_term", of_earlier_term),
+    ("waits_for_own_term", of_earlier_term),
     ("without_effect", without_effect),
     ("leader_committed", leader_committed),
 ];
@@ -218,12 +219,12 @@ fn counts_missing_copy(oracle: &Oracle, claim: &Claim) -> Conditions {
 fn replicas(oracle: &Oracle, claim: &Claim) -> Conditions {
     let server = claim.server();
     let needed = claim.number("needed");
-    let needs_majority_of = |voters: u64| needed == voters / 2 + 1;
     let was_not_joint = !oracle.before.is_joint(server);
-    let needed_is_majority =
-        needs_majority_of(oracle.before.voter_count(server)) || needs_majority_of(oracle.now.voter_count(server));
+    let needed_is_quorum = [&oracle.before, &oracle.now]
+        .iter()
+        .any(|cluster| cluster.tally(server, |_| true)[0].needed == needed);
     let has_enough_replicas = claim.number("count") >= needed;
-    vec![was_not_joint, needed_is_majority, has_enough_replicas]
+    vec![was_not_joint, needed_is_quorum, has_enough_replicas]
 }
 
 /// "The entry is stored on a majority but is from term {entry_term}, so this leader can only commit it along with an
