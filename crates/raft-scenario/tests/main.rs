@@ -37,6 +37,7 @@ mod subjects;
 mod suggestions;
 mod support;
 mod switches;
+mod verdicts;
 mod versions;
 mod waits;
 mod wordings;
