@@ -83,6 +83,7 @@ crate::topics! {
     invalid,
     failures,
     situations,
+    evidence,
     trace,
     loading,
     render,

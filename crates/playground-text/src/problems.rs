@@ -75,6 +75,7 @@ crate::texts! {
     fails_with_older_behavior(lines: Vec<crate::Text>) = "This script has no version, and fails with all older behaviors too; this run gets furthest. To keep it, add {lines} to the header.",
         "脚本没有写明版本，按各个旧版本的行为运行也都没有通过，这是走得最远的一次。要固定这次的结果，请在文件头加上{lines}。";
     with_situation(failure: crate::Text, situation: crate::Text) = "{failure} ({situation})", "{failure}（{situation}）";
+    with_evidence(failure: crate::Text, evidence: crate::Text) = "{failure}. {evidence}", "{failure}。{evidence}";
     tool_not_loaded = "This part of the page could not be loaded. Check your connection and try again.", "页面的这一部分加载失败，请检查网络后重试。";
     script_stopped(line, seconds, why: crate::Text) = "This script is too expensive to run, so it was stopped at line {line}, after {seconds} s: {why}.", "脚本的运行量过大，已在第 {line} 行停止（集群时间 {seconds} 秒）：{why}。";
     cancelled = "Loading was canceled.", "已取消加载。";

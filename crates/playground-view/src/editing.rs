@@ -1,10 +1,12 @@
 //! What the editor shows about a script: its problems, and which line belongs to which moment.
 
 use playground_model::Action;
-use playground_text::{Lang, Locale, Text, problems};
+use playground_text::{Lang, Locale, Text, problems, reasons};
 use raft_scenario::{Failure, FailureKind, ParseError, Play};
 use raft_sim::{Command, Moment, Recording, Timeline};
 use serde::Serialize;
+
+use crate::evidence::describe_evidence;
 
 /// A mistake in a script, or something that did not happen as the script says.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -26,10 +28,15 @@ impl Remark {
     }
 
     pub(super) fn of_failure(failure: &Failure, locale: Locale) -> Remark {
+        let summary = with_situation(failure.message(), failure);
+        let message = match describe_evidence(&failure.evidence).into_iter().reduce(reasons::both) {
+            Some(evidence) => problems::with_evidence(summary, evidence),
+            None => summary,
+        };
         Remark {
             line: failure.line,
             column: 0,
-            message: with_situation(failure.message(), failure).text(locale),
+            message: message.text(locale),
         }
     }
 }

@@ -18,6 +18,7 @@ mod differences;
 mod draw_scheduler;
 mod editing;
 mod effects;
+mod evidence;
 pub mod explain;
 pub mod failure_table;
 mod file;
@@ -61,6 +62,7 @@ pub use cluster::refusal as switch_refusal;
 pub use details::followed;
 pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use editing::{Remark, ScriptLines};
+pub use evidence::describe_evidence;
 pub use file::OpenedFile;
 pub use in_flight::{confirms_nothing, in_flight, kind_of, latest_kinds};
 #[cfg(not(target_family = "wasm"))]

@@ -11,11 +11,12 @@
 //! Call `advance` until it returns false, and then `finish`, which does any remaining work without a pause.
 
 use playground_model::example::Example;
-use playground_text::{Lang, Locale, ServerNames, Text, examples as words, mistakes, problems};
+use playground_text::{Lang, Locale, ServerNames, Text, examples as words, mistakes, problems, reasons};
 use raft_scenario::{Attempts, Failure, FailureKind, ImageSetting, Judged, ParseError, Play, Playing, Scenario};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines, with_situation};
+use super::evidence::describe_evidence;
 use super::idle_lines;
 use super::library::to_example;
 use super::looks::{presentation, sequence_options};
@@ -240,7 +241,10 @@ fn describe(failure: &Failure) -> Text {
     if is_abort(failure) {
         return problems::script_stopped(failure.line as u64, failure.at.0 / 1_000_000, failure.situation.clone());
     }
-    problems::not_as_it_says(with_situation(failure.describe(), failure))
+    let summary = problems::not_as_it_says(with_situation(failure.describe(), failure));
+    describe_evidence(&failure.evidence)
+        .into_iter()
+        .fold(summary, reasons::both)
 }
 
 impl ScriptReplay {

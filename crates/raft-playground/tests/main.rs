@@ -6,6 +6,7 @@ mod claims;
 mod clauses;
 mod clips;
 mod controls;
+mod evidence;
 mod film;
 mod formats;
 #[path = "../../raft-core/tests/limit/mod.rs"]

@@ -4,6 +4,7 @@
 //! [`Truth`]: true, false or unknown. Unknown is its `Err`, so `?` passes it on, and "not" leaves it unknown.
 
 mod events;
+mod evidence;
 mod peers;
 mod server;
 mod subjects;
@@ -21,6 +22,7 @@ use raft_sim::{Client, Property, PropertyKind, World};
 use server::{is_cut_off, term_of};
 use subjects::{Counterpart, Subject};
 
+pub use evidence::{CountedEvents, Evidence, WaitingClient};
 pub(crate) use server::{count_votes, has_logged, vote_of};
 
 /// What conditions are evaluated against.

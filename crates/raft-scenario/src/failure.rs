@@ -6,6 +6,7 @@ use playground_text::{Lang, Text, failures, hints, mistakes};
 use raft_core::{Index, Instant, NodeId, Refusal, Rule, SettingsError};
 
 use crate::allowed::Objection;
+use crate::evaluate::Evidence;
 use crate::invalid::describe_settings_error;
 use crate::truth::Unknown;
 use raft_sim::Property;
@@ -22,6 +23,7 @@ pub struct Failure {
     /// does not exist, this lists the servers that do. If the script was stopped, it names the exceeded limit and how
     /// to stay within it.
     pub situation: Text,
+    pub evidence: Evidence,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -147,6 +147,7 @@ pub use condition::{
     Belief, ClientState, Condition, DenialReason, EventFilter, MemberList, Membership, ServerEvent, ServerState,
 };
 pub use error::{NameKind, ParseError, ParseErrorKind};
+pub use evaluate::{CountedEvents, Evidence, WaitingClient};
 pub use failure::{Defeat, Failure, FailureKind};
 pub use file::{DecodedFile, Decoder, decode};
 pub use homework::without_solution;
@@ -167,6 +168,7 @@ pub use server_selector::{ServerSelector, Status};
 pub use set_heading::with_heading;
 pub use setting::Setting;
 pub use size::SizeLimit;
+pub use tally::Sample;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
 pub use truth::Unknown;

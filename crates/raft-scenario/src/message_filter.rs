@@ -234,19 +234,19 @@ impl MessageFilter {
 
 /// Describes a message as a script would: "vote from S3 to S1".
 pub(crate) fn describe_message(packet: &Packet) -> String {
-    // The more specific kinds come later.
-    let kind = MessageKind::ALL.iter().rfind(|(kind, _)| kind.fits(packet));
     let name = |end| match end {
         Endpoint::Server(who) => who.to_string(),
         Endpoint::Client(client) => format!("c{}", client.0),
     };
     let (from, to) = sender_and_receiver(packet);
-    format!(
-        "{} from {} to {}",
-        kind.map_or("message", |(_, word)| word),
-        name(from),
-        name(to)
-    )
+    format!("{} from {} to {}", kind_name(packet), name(from), name(to))
+}
+
+/// A script's most specific word for a message.
+pub(crate) fn kind_name(packet: &Packet) -> &'static str {
+    // The more specific kinds come later.
+    let kind = MessageKind::ALL.iter().rfind(|(kind, _)| kind.fits(packet));
+    kind.map_or("message", |(_, word)| word)
 }
 
 /// Whether a message carries the entry with this index.

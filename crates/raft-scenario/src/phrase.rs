@@ -7,7 +7,7 @@ use playground_text::{ServerNames, Text, mistakes};
 
 use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
-use crate::evaluate::Context;
+use crate::evaluate::{Context, Evidence};
 use crate::failure::{Failure, FailureKind};
 use crate::instruction::Instruction;
 use crate::judge::Judge;
@@ -71,6 +71,7 @@ impl Phrase<'_> {
                 at: timeline.world().now(),
                 kind,
                 situation: describe_roles(timeline.world()),
+                evidence: Evidence::default(),
             }))
         };
         instruction.commands(timeline.world()).map_err(failed)

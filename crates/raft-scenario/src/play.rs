@@ -22,6 +22,7 @@ use playground_text::{Text, mistakes};
 use raft_core::Instant;
 
 use crate::caption::{Lifeline, Narration, Stop};
+use crate::evaluate::Evidence;
 use crate::failure::{Failure, FailureKind};
 use crate::{Block, LocalizedText, Puzzle, Scenario, ScriptAction, Warning};
 use raft_sim::{Event, Moment, Property, Recording, TraceHash, World};
@@ -211,6 +212,7 @@ impl Playing {
             at: self.runner.world.now(),
             kind: FailureKind::TooManySteps,
             situation: reason,
+            evidence: Evidence::default(),
         });
         self.is_aborted = true;
     }

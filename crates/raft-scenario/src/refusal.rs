@@ -10,14 +10,15 @@ use raft_sim::{Command, Event, EventKind, World};
 
 struct RefusedCommand<'a> {
     command: &'a Command,
-    /// The server that refused, or `None` if there was no leader to ask.
-    by: Option<NodeId>,
+    /// The refusal. It has no server if there was no leader to ask.
+    event: &'a Event,
     why: Refusal,
 }
 
 /// The failure if a command was refused. `events` are the command's events.
 pub(crate) fn refusal_failure(events: &[Event], world: &World) -> Option<FailureKind> {
-    let RefusedCommand { command, by, why } = find_refusal(events)?;
+    let RefusedCommand { command, event, why } = find_refusal(events)?;
+    let by = event.server;
     if is_redundant(command, by, why) {
         return None;
     }
@@ -30,10 +31,11 @@ pub(crate) fn refusal_failure(events: &[Event], world: &World) -> Option<Failure
     })
 }
 
-/// The server that refused a request in these events (`None` if there was no leader), and the request's description.
-pub(crate) fn refused_request(events: &[Event]) -> Option<(Option<NodeId>, String)> {
-    let RefusedCommand { command, by, .. } = find_refusal(events)?;
-    Some((by, describe_request(command)?))
+/// The event in which a server refused a request, and the request's description.
+pub(crate) fn refused_request(events: &[Event]) -> Option<(&Event, String)> {
+    let RefusedCommand { command, event, .. } =
+        find_refusal(events).filter(|refused| refused.event.server.is_some())?;
+    Some((event, describe_request(command)?))
 }
 
 /// Finds the refusal among a command's events, the first of which is the command itself.
@@ -44,11 +46,7 @@ fn find_refusal(events: &[Event]) -> Option<RefusedCommand<'_>> {
     };
     let commanded = first.id;
     events.iter().find_map(|event| match event.kind {
-        EventKind::Refused { why } if event.cause == Some(commanded) => Some(RefusedCommand {
-            command,
-            by: event.server,
-            why,
-        }),
+        EventKind::Refused { why } if event.cause == Some(commanded) => Some(RefusedCommand { command, event, why }),
         _ => None,
     })
 }

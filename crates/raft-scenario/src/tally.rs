@@ -28,7 +28,8 @@ use epoch::Count;
 use participant::Participants;
 use raft_sim::{InFlight, MessageId, Operation, World, kv};
 
-pub(crate) use epoch::Epoch;
+pub use epoch::Sample;
+pub(crate) use epoch::{Epoch, SAMPLES_MAX};
 pub(crate) use participant::{Participant, PastRole};
 pub(crate) use queries::Events;
 

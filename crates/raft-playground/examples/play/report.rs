@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use playground_text::{Lang, Locale, shortened};
 use raft_playground::model::{property, prose};
 use raft_playground::session::link_problem;
-use raft_playground::view::{role, transcribe};
+use raft_playground::view::{describe_evidence, role, transcribe};
 use raft_scenario::{FailureKind, Findings, Play, Puzzle, Scenario};
 use raft_sim::{Code, EventKind, Index, Instant, Server};
 
@@ -96,6 +96,9 @@ pub(crate) fn failures(file: &str, play: &Play, locale: Locale, out: &mut String
         }
         let what = failure.describe().text(locale);
         let _ = writeln!(out, "{file}: {what}\n    ({})", failure.situation.text(locale));
+        for sentence in describe_evidence(&failure.evidence) {
+            let _ = writeln!(out, "    {}", sentence.text(locale));
+        }
     }
 }
 

@@ -139,13 +139,13 @@ fn is_server(participant: Option<Participant>, wanted: Option<NodeId>) -> bool {
 }
 
 /// What one side of an event can refer to.
-struct Readings {
-    chosen: Reading,
+pub(super) struct Readings {
+    pub(super) chosen: Reading,
     /// `None` unless the script names a role.
     other: Option<Reading>,
 }
 
-enum Reading {
+pub(super) enum Reading {
     /// Any server, or none.
     Unrestricted,
     Servers(Vec<NodeId>),
@@ -156,13 +156,13 @@ enum Reading {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Role {
+pub(super) enum Role {
     Up(PastRole),
     Down,
 }
 
 impl Readings {
-    fn of(who: Option<&ServerSelector>, world: &World) -> Readings {
+    pub(super) fn of(who: Option<&ServerSelector>, world: &World) -> Readings {
         let Some(who) = who else {
             return Readings {
                 chosen: Reading::Unrestricted,
@@ -182,7 +182,7 @@ impl Readings {
         }
     }
 
-    fn of_subject(who: &ServerSelector, filter: &EventFilter, world: &World) -> Readings {
+    pub(super) fn of_subject(who: &ServerSelector, filter: &EventFilter, world: &World) -> Readings {
         // Nothing says at which time "every follower" or "the leaders" would have to be looked up.
         let means_all = matches!(who, ServerSelector::Followers | ServerSelector::AllWith(_));
         if !means_all && let Some(chosen) = who.role().and_then(|role| role.reading_if_ended_by(filter)) {
@@ -204,7 +204,7 @@ impl Readings {
 }
 
 impl Reading {
-    fn includes(&self, participant: Option<Participant>) -> bool {
+    pub(super) fn includes(&self, participant: Option<Participant>) -> bool {
         match (self, participant) {
             (Reading::Unrestricted, _) => true,
             (_, None) => false,
@@ -242,7 +242,7 @@ impl Role {
 }
 
 impl ServerSelector {
-    fn role(&self) -> Option<Role> {
+    pub(super) fn role(&self) -> Option<Role> {
         Some(match self {
             Self::Follower | Self::Followers => Role::Up(PastRole::Follower),
             Self::Candidate | Self::AllWith(Status::Candidate) | Self::AnyWith(Status::Candidate) => {

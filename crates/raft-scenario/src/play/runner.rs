@@ -16,7 +16,7 @@ use raft_core::{Instant, NodeId};
 use crate::caption::{Lifeline, Stop};
 use crate::condition::Condition;
 use crate::ending::Endings;
-use crate::evaluate::Context;
+use crate::evaluate::{Context, Evidence};
 use crate::failure::{Failure, FailureKind};
 use crate::limits::{FAILURES_MAX, Limits};
 use crate::opening::Opening;
@@ -28,7 +28,7 @@ use crate::task::Choice;
 use crate::{
     Block, LocalizedText, MessageFault, MessageFilter, Scenario, ScriptAction, Warning, When, timeouts, warning,
 };
-use raft_sim::{Event, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
+use raft_sim::{Event, EventId, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
 
 /// The line number of a failure that concerns the whole script. Real lines count from 1.
 pub(super) const NO_LINE: usize = 0;
@@ -98,6 +98,7 @@ pub(super) struct ScriptRunner {
     pub(super) opening: Option<RunningOpening>,
     /// When the opening ended. The script's `at` times count from here.
     pub(super) story_start: Option<Instant>,
+    last_opening_event: Option<EventId>,
     /// The servers that have no zone but need one. Each causes one warning, when it joins the cluster.
     servers_without_zone: Vec<NodeId>,
     /// How many servers have a name, so that captions can refer to them even if they are never added.
@@ -147,6 +148,7 @@ impl ScriptRunner {
         let mut runner = ScriptRunner {
             opening: scenario.opening.clone().map(RunningOpening::new),
             story_start: None,
+            last_opening_event: None,
             servers_without_zone: scenario.unplaced.clone(),
             named_server_count: scenario.presentation.names.given().len() as u64,
             world: World::new(scenario.config.clone(), scenario.seed),
@@ -199,6 +201,7 @@ impl ScriptRunner {
             at: self.world.now(),
             kind,
             situation: situation.shortened(),
+            evidence: Evidence::of(conditions, self.last_opening_event, self.context(Epoch::FIRST)),
         });
     }
 
@@ -211,6 +214,7 @@ impl ScriptRunner {
     pub(super) fn end_opening(&mut self) {
         if let Some(opening) = self.opening.take() {
             self.story_start = Some(self.world.now());
+            self.last_opening_event = Some(EventId(self.world.events()));
             self.set_manual_timeouts(opening.plan.timeouts_after(&self.recording.config, &self.world));
         }
     }

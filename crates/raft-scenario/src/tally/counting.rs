@@ -14,7 +14,7 @@ use raft_core::{Body, EntriesRejection, Index, NodeId, Payload, Reason, Refusal,
 
 use super::{ClientAnswer, CountKey, EventServers, EventTally, KeyValue, Participant, key_and_value};
 use crate::condition::{DenialReason, ServerEvent};
-use crate::message_filter::MessageFate;
+use crate::message_filter::{MessageFate, kind_name};
 use crate::refusal::refused_request;
 use raft_sim::{Event, EventKind, InFlight, MessageId, Operation, Packet, RetryReason, Server, World, kv};
 
@@ -31,8 +31,8 @@ impl EventTally {
         for event in events {
             self.count_event(event, world);
         }
-        if let Some((Some(by), request)) = refused_request(events) {
-            self.add_event(ServerEvent::RefusedTo(request), Some(by));
+        if let Some((event, request)) = refused_request(events) {
+            self.add_event(ServerEvent::RefusedTo(request), event);
         }
         if self.needs_events() {
             self.latest.participants.update(world);
@@ -50,19 +50,19 @@ impl EventTally {
         }
     }
 
-    fn add_event(&mut self, event: ServerEvent, on: Option<NodeId>) {
-        self.add_event_with_peer(event, on, None);
+    fn add_event(&mut self, kind: ServerEvent, event: &Event) {
+        self.add_event_with_peer(kind, event, None);
     }
 
-    fn add_event_with_peer(&mut self, event: ServerEvent, on: Option<NodeId>, peer: Option<NodeId>) {
-        let mut servers = self.servers_before(on, peer);
+    fn add_event_with_peer(&mut self, kind: ServerEvent, event: &Event, peer: Option<NodeId>) {
+        let mut servers = self.servers_before(event.server, peer);
         if matches!(
-            event,
+            kind,
             ServerEvent::Granted | ServerEvent::GrantedPreVote | ServerEvent::Denied(_)
         ) {
             servers.peer = peer.map(Participant::asking_for_vote);
         }
-        self.add(&CountKey::Server(event), servers);
+        self.add(&CountKey::Server(kind), servers, event);
     }
 
     fn servers_before(&self, on: Option<NodeId>, peer: Option<NodeId>) -> EventServers {
@@ -74,34 +74,34 @@ impl EventTally {
     }
 
     /// Counts one event, if a condition has registered its key.
-    fn add(&mut self, count_key: &CountKey, servers: EventServers) {
+    fn add(&mut self, count_key: &CountKey, servers: EventServers, event: &Event) {
         if let Some(counts) = self.counts.get_mut(count_key) {
-            counts.entry(servers).or_default().add(self.epoch);
+            counts.entry(servers).or_default().add(self.epoch, event, None);
         }
     }
 
     fn count_event(&mut self, event: &Event, world: &World) {
         let on = event.server;
         match &event.kind {
-            EventKind::Because(reason) => self.count_reason(on, *reason),
+            EventKind::Because(reason) => self.count_reason(event, *reason),
             EventKind::Applied {
                 index,
                 term,
                 took_effect,
             } => {
-                self.add_event(ServerEvent::Applied(*index), on);
+                self.add_event(ServerEvent::Applied(*index), event);
                 if let Some((key, value)) = self.writes_by_position.get(&(*index, *term)).cloned() {
                     if *took_effect {
-                        self.add_event(ServerEvent::AppliedWrite(key.clone(), value.clone()), on);
+                        self.add_event(ServerEvent::AppliedWrite(key.clone(), value.clone()), event);
                     }
-                    self.add_event(ServerEvent::CommittedWrite(key, value), on);
+                    self.add_event(ServerEvent::CommittedWrite(key, value), event);
                 }
             }
             EventKind::Refused { .. } | EventKind::ReadRefused { .. } => {
-                self.add_event(ServerEvent::Refused, on);
+                self.add_event(ServerEvent::Refused, event);
             }
             EventKind::Crashed { kept, .. } => {
-                self.add_event(ServerEvent::Crashed, on);
+                self.add_event(ServerEvent::Crashed, event);
                 self.invalidate_log_comparisons(on, *kept);
             }
             EventKind::WriteIssued {
@@ -112,25 +112,25 @@ impl EventTally {
                 self.record_write_positions(on.and_then(|id| world.server(id)), *first, *last);
             }
             EventKind::Sent { message, .. } | EventKind::Answered { message, .. } => {
-                self.count_message(MessageFate::Sent, on, *message, world);
+                self.count_message(MessageFate::Sent, event, *message, world);
             }
             EventKind::Delivered { message, .. } | EventKind::RequestDelivered { message, .. } => {
-                self.count_message(MessageFate::Received, on, *message, world);
+                self.count_message(MessageFate::Received, event, *message, world);
                 self.latest.in_flight.remove(message);
             }
             EventKind::Lost { message, .. }
             | EventKind::Undeliverable { message, .. }
             | EventKind::RequestLost { message, .. } => {
-                self.count_message(MessageFate::Missed, on, *message, world);
+                self.count_message(MessageFate::Missed, event, *message, world);
                 self.latest.in_flight.remove(message);
             }
             EventKind::AnswerLost { message, .. } => {
                 self.latest.in_flight.remove(message);
             }
-            EventKind::Started { .. } => self.add_event(ServerEvent::Restarted, on),
-            EventKind::Paused => self.add_event(ServerEvent::Paused, on),
-            EventKind::Resumed => self.add_event(ServerEvent::Resumed, on),
-            EventKind::WriteFailed { .. } => self.add_event(ServerEvent::WriteFailed, on),
+            EventKind::Started { .. } => self.add_event(ServerEvent::Restarted, event),
+            EventKind::Paused => self.add_event(ServerEvent::Paused, event),
+            EventKind::Resumed => self.add_event(ServerEvent::Resumed, event),
+            EventKind::WriteFailed { .. } => self.add_event(ServerEvent::WriteFailed, event),
             EventKind::Called {
                 client,
                 serial,
@@ -144,20 +144,23 @@ impl EventTally {
                 answer,
                 stale,
                 ..
-            } => self.count_answer(*client, *serial, answer, *stale),
-            EventKind::TurnedAway { client, from, why, .. } => self.count_refusal(*client, *from, *why),
-            EventKind::ClientTimedOut { client, .. } => self.add(&CountKey::AskedAgain(*client), EventServers::NONE),
+            } => self.count_answer(event, *client, *serial, answer, *stale),
+            EventKind::TurnedAway { client, from, why, .. } => self.count_refusal(event, *client, *from, *why),
+            EventKind::ClientTimedOut { client, .. } => {
+                self.add(&CountKey::AskedAgain(*client), EventServers::NONE, event);
+            }
             _ => {}
         }
     }
 
     /// Counts a node's decision. If a condition can name a detail, like the term of an election, the event is counted
     /// both with and without that detail.
-    fn count_reason(&mut self, on: Option<NodeId>, reason: Reason) {
-        let (event, peer) = match reason {
+    fn count_reason(&mut self, event: &Event, reason: Reason) {
+        let on = event.server;
+        let (kind, peer) = match reason {
             Reason::VoteGranted { to, .. } => (ServerEvent::Granted, Some(to)),
             Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } => {
-                self.add_event_with_peer(ServerEvent::Denied(Some(by.into())), on, Some(to));
+                self.add_event_with_peer(ServerEvent::Denied(Some(by.into())), event, Some(to));
                 (ServerEvent::Denied(None), Some(to))
             }
             Reason::ElectionDelayEnded { own_vote: false, .. } => (ServerEvent::BecameCandidate, None),
@@ -166,7 +169,7 @@ impl EventTally {
                 (ServerEvent::BecameCandidate, None)
             }
             Reason::Elected { term, .. } => {
-                self.add_event(ServerEvent::Elected(Some(term)), on);
+                self.add_event(ServerEvent::Elected(Some(term)), event);
                 (ServerEvent::Elected(None), None)
             }
             Reason::LeaderHeard {
@@ -176,7 +179,7 @@ impl EventTally {
             } => (ServerEvent::Conceded, Some(leader)),
             Reason::HigherTerm { .. } => {
                 if on.is_some_and(|id| self.latest.participants.before(id).role == super::PastRole::Leader) {
-                    self.add_event(ServerEvent::SteppedDown, on);
+                    self.add_event(ServerEvent::SteppedDown, event);
                 }
                 (ServerEvent::MetHigherTerm, None)
             }
@@ -186,13 +189,13 @@ impl EventTally {
             } => (ServerEvent::RejectedTerm, Some(from)),
             Reason::EntriesRejected { from, .. } => (ServerEvent::RejectedEntries, Some(from)),
             Reason::EntriesAccepted { truncated, .. } if truncated > 0 => {
-                self.add_event(ServerEvent::Truncated(None), on);
+                self.add_event(ServerEvent::Truncated(None), event);
                 (ServerEvent::Truncated(Some(truncated)), None)
             }
             Reason::CommitHeld { .. } => (ServerEvent::HeldCommitBack, None),
             Reason::SnapshotInstalled { .. } => (ServerEvent::InstalledSnapshot, None),
             Reason::QuorumLost { .. } => {
-                self.add_event(ServerEvent::SteppedDown, on);
+                self.add_event(ServerEvent::SteppedDown, event);
                 (ServerEvent::LostQuorum, None)
             }
             Reason::Removed { .. } => (ServerEvent::SteppedDown, None),
@@ -205,20 +208,24 @@ impl EventTally {
             Reason::LeaseHolds { .. } => (ServerEvent::ReadByLease, None),
             _ => return,
         };
-        self.add_event_with_peer(event, on, peer);
+        self.add_event_with_peer(kind, event, peer);
     }
 
     /// Counts a refusal that a client received. The peer is the server to which the client was redirected, if any.
-    fn count_refusal(&mut self, client: ClientId, from: NodeId, why: RetryReason) {
+    fn count_refusal(&mut self, event: &Event, client: ClientId, from: NodeId, why: RetryReason) {
         let peer = match why {
             RetryReason::Refused(Refusal::Transferring { to }) => Some(to),
             _ => why.leader(),
         };
-        self.add(&CountKey::TurnedAway(client), self.servers_before(Some(from), peer));
+        self.add(
+            &CountKey::TurnedAway(client),
+            self.servers_before(Some(from), peer),
+            event,
+        );
     }
 
     /// Counts an answer for conditions like "c1 was told x=1", and remembers it as the client's latest.
-    fn count_answer(&mut self, client: ClientId, serial: Serial, answer: &kv::Answer, is_stale: bool) {
+    fn count_answer(&mut self, event: &Event, client: ClientId, serial: Serial, answer: &kv::Answer, is_stale: bool) {
         let call = self.latest.calls.get(&client).filter(|(number, _)| *number == serial);
         let reported = call.and_then(|(_, operation)| reported_value(operation, answer));
         if let Some((key, value)) = &reported {
@@ -232,20 +239,20 @@ impl EventTally {
                     value,
                     stale,
                 };
-                self.add(&count_key, EventServers::NONE);
-                self.add(&CountKey::ToldAnyValue(client, stale), EventServers::NONE);
+                self.add(&count_key, EventServers::NONE, event);
+                self.add(&CountKey::ToldAnyValue(client, stale), EventServers::NONE, event);
             }
         }
         // A compare-and-set has failed.
         if *answer == kv::Answer::NotAsExpected {
-            self.add(&CountKey::NotAsExpected(client), EventServers::NONE);
+            self.add(&CountKey::NotAsExpected(client), EventServers::NONE, event);
         }
         self.latest.answers.insert(client, ClientAnswer { reported, is_stale });
     }
 
     /// Counts a message that was sent, received or missed, once for each watched filter that matches it.
-    fn count_message(&mut self, fate: MessageFate, on: Option<NodeId>, message: MessageId, world: &World) {
-        let (Some(on), Some(in_flight)) = (on, self.latest.in_flight.get(&message)) else {
+    fn count_message(&mut self, fate: MessageFate, event: &Event, message: MessageId, world: &World) {
+        let (Some(on), Some(in_flight)) = (event.server, self.latest.in_flight.get(&message)) else {
             return;
         };
         // `None` stands for a client.
@@ -268,7 +275,12 @@ impl EventTally {
             self.work.set(self.work.get() + 1);
             // The filter's servers are resolved later, when the condition is evaluated.
             if watched.filter.matches_with(in_flight, |_, _| true) {
-                watched.counts.entry(servers).or_default().add(self.epoch);
+                let kind = kind_name(&in_flight.packet);
+                watched
+                    .counts
+                    .entry(servers)
+                    .or_default()
+                    .add(self.epoch, event, Some(kind));
             }
         }
     }

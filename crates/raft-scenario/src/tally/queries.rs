@@ -12,7 +12,7 @@ use std::sync::Arc;
 use raft_core::session::ClientId;
 use raft_core::{Index, Term};
 
-use super::{Count, CountKey, Epoch, EventServers, EventTally};
+use super::{Count, CountKey, Epoch, EventServers, EventTally, Sample};
 use crate::condition::{ClientState, EventFilter};
 use raft_sim::{Server, World};
 
@@ -24,7 +24,13 @@ pub(crate) struct Events<'a> {
     since: Epoch,
 }
 
-impl Events<'_> {
+impl<'a> Events<'a> {
+    /// For each pair of servers, how many events the whole history has, and the first few of them.
+    pub(crate) fn samples(self) -> impl Iterator<Item = (EventServers, u64, &'a [Sample])> {
+        let counts = self.counts.into_iter().flatten();
+        counts.map(|(servers, count)| (*servers, count.since(Epoch::FIRST), &count.samples[..]))
+    }
+
     /// Adds up the events of the selected pairs of servers, and reports one unit of work for each pair.
     pub(crate) fn count(self, is_selected: impl Fn(EventServers) -> bool) -> usize {
         let mut total = 0;

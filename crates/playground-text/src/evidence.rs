@@ -1,0 +1,31 @@
+//! What a failed condition looked at. `role` and `kind` are in the words of a script.
+
+use crate::Text;
+
+crate::texts! {
+    evidence;
+
+    asked(servers: Vec<Text>) = "The condition asked {servers}.", "该条件检查了 {servers}。";
+    role_means(role: &str, servers: Vec<Text>) = "Here, \"{role}\" means {servers}.", "这里的“{role}”指 {servers}。";
+    role_is_vacant(role: &str) = "No server matches \"{role}\" now.", "此刻没有节点符合“{role}”。";
+    role_at_the_time(role: &str) = "Here, \"{role}\" means any server that had that role before the event.",
+        "这里的“{role}”指事件发生前担任该角色的任一节点。";
+
+    counted_none = "No event counted.", "没有计入任何事件。";
+    counted_all(count, events: Text) = "{count} {count|event|events} counted: {events}.", "计入了 {count} 个事件：{events}。";
+    counted_first(count, events: Text) = "{count} events counted, beginning with these: {events}.",
+        "计入了 {count} 个事件，最早的几个是：{events}。";
+    not_counted(events: Text) = "Such events involved only other servers: {events}.", "同类事件涉及的都是其他节点：{events}。";
+    event_at(event: Text, us) = "{event} at {us:ms} ms", "{us:ms} ms 时，{event}";
+    during_opening(event: Text, setting: &str) = "{event}, during the election that \"{setting}\" sets up",
+        "{event}（属于“{setting}”安排的开场选举）";
+    in_pre_vote(event: Text) = "{event} (a pre-vote)", "{event}（预投票）";
+    of_kind(event: Text, kind: &str) = "{event} ({kind})", "{event}（{kind}）";
+
+    waits_for(client, server) = "c{client} is still waiting; it last sent its request to {server:name}.",
+        "C{client} 仍在等待，它最近一次把请求发给了 {server:name}。";
+    waits_for_crashed(client, server) = "c{client} is still waiting; it last sent its request to {server:name}, which is down.",
+        "C{client} 仍在等待，它最近一次把请求发给了已宕机的 {server:name}。";
+    name_the_leader(target: &str) = "To send a request to the current leader, end it with \"{target}\".",
+        "要把请求发给现任 Leader，请在指令末尾写上“{target}”。";
+}

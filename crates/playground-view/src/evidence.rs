@@ -1,0 +1,68 @@
+//! Words what a script's failed condition looked at. Its events are described as everywhere else on the page.
+
+use playground_text::{Text, evidence as words, situations};
+use raft_core::{NodeId, Reason};
+use raft_scenario::{CountedEvents, Evidence, Sample, WaitingClient};
+use raft_sim::{EventId, EventKind};
+
+use crate::explain::event::generic_text;
+
+/// One sentence for each thing that the condition looked at.
+pub fn describe_evidence(evidence: &Evidence) -> Vec<Text> {
+    let mut sentences = Vec::new();
+    if !evidence.asked.is_empty() {
+        sentences.push(words::asked(names(&evidence.asked)));
+    }
+    sentences.extend(evidence.roles.iter().map(|(role, servers)| match servers.as_deref() {
+        None => words::role_at_the_time(role),
+        Some([]) => words::role_is_vacant(role),
+        Some(servers) => words::role_means(role, names(servers)),
+    }));
+    if let Some(CountedEvents { total, first, others }) = &evidence.events {
+        match list(first, evidence.opening_end) {
+            Some(events) if *total == first.len() as u64 => sentences.push(words::counted_all(*total, events)),
+            Some(events) => sentences.push(words::counted_first(*total, events)),
+            None => {
+                sentences.push(words::counted_none());
+                sentences.extend(list(others, evidence.opening_end).map(words::not_counted));
+            }
+        }
+    }
+    sentences.extend(evidence.waiting.iter().map(describe_wait));
+    if let Some(leader) = evidence.waiting.iter().find_map(|client| client.leader) {
+        sentences.push(words::name_the_leader(&format!("to S{leader}")));
+    }
+    sentences
+}
+
+fn names<'a>(servers: impl IntoIterator<Item = &'a NodeId>) -> Vec<Text> {
+    servers.into_iter().map(|id| situations::server(id.0)).collect()
+}
+
+fn list(samples: &[Sample], opening_end: Option<EventId>) -> Option<Text> {
+    let describe = |Sample { event, message_kind }: &Sample| {
+        let what = match message_kind {
+            Some(kind) => words::of_kind(generic_text(event), kind),
+            // "Would vote" is easily taken for a prediction.
+            None if matches!(event.kind, EventKind::Because(Reason::PreVoteGranted { .. })) => {
+                words::in_pre_vote(generic_text(event))
+            }
+            None => generic_text(event),
+        };
+        let text = words::event_at(what, event.at.0);
+        if opening_end.is_some_and(|last| event.id <= last) {
+            words::during_opening(text, "leader:")
+        } else {
+            text
+        }
+    };
+    samples.iter().map(describe).reduce(situations::semicolon)
+}
+
+fn describe_wait(client: &WaitingClient) -> Text {
+    if client.is_server_down {
+        words::waits_for_crashed(client.id.0, client.asked.0)
+    } else {
+        words::waits_for(client.id.0, client.asked.0)
+    }
+}
