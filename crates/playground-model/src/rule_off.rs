@@ -2,7 +2,7 @@
 //! rule has changed.
 
 use playground_text::{Text, reasons, rule_off};
-use raft_core::{Rule, Rules};
+use raft_core::{Configuration, Rule, Rules};
 
 /// The reason for a decision that a disabled rule has changed. The usual reason comes first if it is still true.
 pub fn why_without(rule: Rule, usual: Option<Text>) -> Text {
@@ -23,10 +23,10 @@ pub fn why_without(rule: Rule, usual: Option<Text>) -> Text {
 }
 
 /// Whether a server needs a real majority: more than half of the voters, on both sides of a joint configuration.
-pub fn needs_real_majority(rules: Rules) -> bool {
-    [Rule::Majority, Rule::OverlappingMajorities, Rule::OnlyVotersCount]
-        .into_iter()
-        .all(|rule| rules.has(rule))
+pub fn needs_real_majority(members: &Configuration, rules: Rules) -> bool {
+    rules.has(Rule::Majority)
+        && (rules.has(Rule::OverlappingMajorities) || !members.is_joint())
+        && (rules.has(Rule::OnlyVotersCount) || members.learners().is_empty())
 }
 
 /// A sentence of the form "Without the rule …, …".

@@ -52,7 +52,7 @@ impl Decision {
             let is_pre_vote = matches!(node.role(), raft_core::Role::PreCandidate(_));
             decision.what = requested_again(node.id().0, servers, is_pre_vote);
         }
-        if !needs_real_majority(node.settings().rules) {
+        if !needs_real_majority(node.configuration(), node.settings().rules) {
             decision.why = why_with_other_quorum(node, reason, decision.why);
         }
         decision
@@ -174,8 +174,8 @@ impl Decision {
     }
 }
 
-/// Corrects the `usual` reason for a node whose quorum a disabled rule has changed. A [`Reason`] always reports the size
-/// of a real majority, because it is part of a link's hash.
+/// Corrects the `usual` reason for a node whose quorum a disabled rule has changed. A [`Reason`] always reports the
+/// size of a real majority, because it is part of a link's hash.
 fn why_with_other_quorum<C: Command>(node: &Node<C>, reason: &Reason, usual: Option<Text>) -> Option<Text> {
     let needed = || quorum_size(node.configuration(), node.settings().rules);
     match *reason {

@@ -5,7 +5,7 @@
 
 use playground_model::Section::{Dissertation, Paper};
 use playground_model::Story;
-use playground_model::rule_off::needs_real_majority;
+use playground_model::rule_off::{needs_real_majority, rule_is_off};
 use playground_text::{Text, reasons, story};
 use raft_core::{Configuration, Index, Node, NodeId, Reason, Rule};
 use raft_sim::{EventKind, kv};
@@ -57,7 +57,13 @@ impl StepContext<'_> {
         Some(if ballot.awaits_own_vote {
             reasons::own_vote_unsaved()
         } else {
-            reasons::ballot(ballot.granted, ballot.denied, ballot.missing)
+            let count = reasons::ballot(ballot.granted, ballot.denied, ballot.missing);
+            let members = self.world().configuration(server)?;
+            let has_real_majority = !members.is_joint() && ballot.granted >= members.majority() as u64;
+            match self.if_disabled(Rule::OnlyVotersCount) {
+                Some(rule) if has_real_majority => reasons::both(count, rule_is_off(rule)),
+                _ => count,
+            }
         })
     }
 
@@ -137,7 +143,7 @@ impl StepContext<'_> {
         {
             let why = reasons::stored_on_both_majorities(index.0, old.names, old.voters, new.names, new.voters);
             line.because(why).see(Paper("6"))
-        } else if needs_real_majority(self.world().rules()) {
+        } else if needs_real_majority(members, self.world().rules()) {
             line.because(reasons::needs_both_majorities()).see(Paper("6"))
         } else {
             line.see(Paper("6"))

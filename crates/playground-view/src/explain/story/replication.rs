@@ -220,7 +220,10 @@ impl StepContext<'_> {
         // The change has begun but cannot be committed.
         if self.lacks_majority_for(id, index) {
             let what = story::change_is_stuck(id.0);
-            let needs_majority = needs_real_majority(self.world().rules());
+            let needs_majority = self
+                .world()
+                .configuration(id)
+                .is_some_and(|members| needs_real_majority(members, self.world().rules()));
             let why = needs_majority.then(|| reasons::change_needs_majority(index.0));
             return Story { what, why, ..line };
         }
