@@ -5,17 +5,17 @@ use crate::Text;
 crate::texts! {
     evidence;
 
-    asked(servers: Vec<Text>) = "The condition asked {servers}.", "该条件检查了 {servers}。";
+    asked(servers: Vec<Text>) = "The condition was checked on {servers}.", "该条件检查了 {servers}。";
     role_means(role: &str, servers: Vec<Text>) = "Here, \"{role}\" means {servers}.", "这里的“{role}”指 {servers}。";
     role_is_vacant(role: &str) = "No server matches \"{role}\" now.", "此刻没有节点符合“{role}”。";
-    role_at_the_time(role: &str) = "Here, \"{role}\" means any server that had that role before the event.",
-        "这里的“{role}”指事件发生前担任该角色的任一节点。";
+    role_at_the_time(role: &str) = "Here, \"{role}\" means any server that had that role when the event happened.",
+        "这里的“{role}”指事件发生时担任该角色的任一节点。";
 
     counted_none = "No event counted.", "没有计入任何事件。";
     counted_all(count, events: Text) = "{count} {count|event|events} counted: {events}.", "计入了 {count} 个事件：{events}。";
     counted_first(count, events: Text) = "{count} events counted, beginning with these: {events}.",
         "计入了 {count} 个事件，最早的几个是：{events}。";
-    not_counted(events: Text) = "Such events involved only other servers: {events}.", "同类事件涉及的都是其他节点：{events}。";
+    not_counted(events: Text) = "Similar events that did not count: {events}.", "未计入的同类事件：{events}。";
     event_at(event: Text, us) = "{event} at {us:ms} ms", "{us:ms} ms 时，{event}";
     during_opening(event: Text, setting: &str) = "{event}, during the election that \"{setting}\" sets up",
         "{event}（属于“{setting}”安排的开场选举）";

@@ -7,6 +7,9 @@ use raft_sim::{EventId, EventKind};
 
 use crate::explain::event::generic_text;
 
+/// A line can join any number of conditions about events. Only the first few are shown.
+const COUNTS_MAX: usize = 4;
+
 /// One sentence for each thing that the condition looked at.
 pub fn describe_evidence(evidence: &Evidence) -> Vec<Text> {
     let mut sentences = Vec::new();
@@ -18,15 +21,18 @@ pub fn describe_evidence(evidence: &Evidence) -> Vec<Text> {
         Some([]) => words::role_is_vacant(role),
         Some(servers) => words::role_means(role, names(servers)),
     }));
-    if let Some(CountedEvents { total, first, others }) = &evidence.events {
-        match list(first, evidence.opening_end) {
-            Some(events) if *total == first.len() as u64 => sentences.push(words::counted_all(*total, events)),
-            Some(events) => sentences.push(words::counted_first(*total, events)),
-            None => {
-                sentences.push(words::counted_none());
-                sentences.extend(list(others, evidence.opening_end).map(words::not_counted));
-            }
-        }
+    let counted = evidence.events.iter().filter_map(|CountedEvents { total, first, .. }| {
+        let events = list(first, evidence.opening_end)?;
+        Some(if *total == first.len() as u64 {
+            words::counted_all(*total, events)
+        } else {
+            words::counted_first(*total, events)
+        })
+    });
+    sentences.extend(counted.take(COUNTS_MAX));
+    if !evidence.events.is_empty() && evidence.events.iter().all(|events| events.total == 0) {
+        sentences.push(words::counted_none());
+        sentences.extend(list(&evidence.events[0].others, evidence.opening_end).map(words::not_counted));
     }
     sentences.extend(evidence.waiting.iter().map(describe_wait));
     if let Some(leader) = evidence.waiting.iter().find_map(|client| client.leader) {

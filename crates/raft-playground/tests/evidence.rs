@@ -22,10 +22,14 @@ fn only_the_false_parts_name_their_servers() {
     check(
         "at 0 ms: expect S3 is up and a follower cannot reach the leader",
         &[
-            "The condition asked S2.",
+            "The condition was checked on S2.",
             "Here, \"a follower\" means S2.",
             "Here, \"the leader\" means S1.",
         ],
+    );
+    check(
+        "at 0 ms: expect nobody can reach S1",
+        &["The condition was checked on S2 and S3."],
     );
     check(
         "at 0 ms: expect a candidate is up",
@@ -38,20 +42,21 @@ fn an_event_of_the_opening_election_is_marked() {
     check(
         "at 0 ms: expect S3 never granted S1",
         &[
-            "The condition asked S3.",
+            "The condition was checked on S3.",
             "1 event counted: S3 voted for S1 in term 1 at 10 ms, during the election that \"leader:\" sets up.",
         ],
     );
 }
 
 #[test]
-fn the_first_events_are_listed_once_and_in_order() {
+fn the_first_events_of_each_condition_are_listed_in_order() {
     check(
         "at 0 ms: reboot S3\n+1 ms: reboot S2\n+1 ms: reboot S3\n\
          +1 ms: reboot S2; expect nobody crashed or S2 never crashed",
         &[
-            "The condition asked S1, S2 and S3.",
+            "The condition was checked on S1, S2 and S3.",
             "4 events counted, beginning with these: S3 crashed at 42 ms; S2 crashed at 43 ms; S3 crashed at 44 ms.",
+            "2 events counted: S2 crashed at 43 ms; S2 crashed at 45 ms.",
         ],
     );
 }
@@ -61,9 +66,9 @@ fn a_wait_in_vain_names_similar_events() {
     check(
         "at 0 ms: crash S3\nwhen S2 crashed",
         &[
-            "The condition asked S2.",
+            "The condition was checked on S2.",
             "No event counted.",
-            "Such events involved only other servers: S3 crashed at 42 ms.",
+            "Similar events that did not count: S3 crashed at 42 ms.",
         ],
     );
 }
@@ -73,7 +78,7 @@ fn a_waiting_client_is_traced_to_its_server() {
     check(
         "at 0 ms: crash S2; write k=5 to S2\n+100 ms: expect S1 has k=5",
         &[
-            "The condition asked S1.",
+            "The condition was checked on S1.",
             "c1 is still waiting; it last sent its request to S2, which is down.",
             "To send a request to the current leader, end it with \"to S1\".",
         ],

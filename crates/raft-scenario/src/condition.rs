@@ -186,6 +186,14 @@ impl ServerState {
         }
     }
 
+    /// The peers, if the relation takes two servers. A server can vote for itself and have beliefs about itself.
+    pub(crate) fn counterparts(&self) -> Option<&ServerSelector> {
+        match self.positive() {
+            Self::VotedFor(_) | Self::Believes(_) => None,
+            _ => self.peers(),
+        }
+    }
+
     /// The state without its negations.
     pub(crate) fn positive(&self) -> &ServerState {
         match self {

@@ -246,11 +246,7 @@ fn servers_are_in_state(subject: Subject<'_>, state: &ServerState, polarity: Pol
         ) => peers.ids(world),
         _ => Vec::new(),
     };
-    // A server can vote for itself and have beliefs about itself. Any other relation takes two servers.
-    let others = match state.positive() {
-        ServerState::VotedFor(_) | ServerState::Believes(_) => None,
-        _ => state.peers(),
-    };
+    let others = state.counterparts();
     let leads = |id, term| ServerState::Leads(term).evaluate(id, polarity, context) == Ok(true);
     let supports_itself = |id| match state {
         ServerState::Follows(_) => leads(id, None),

@@ -115,3 +115,13 @@ fn a_condition_that_reads_as_something_else_gets_a_warning() {
         assert_eq!(warnings(condition), 0, "{condition}");
     }
 }
+
+#[test]
+fn two_leaders_of_one_term_each_apply_their_own_write() {
+    assert_passes(
+        "servers: 2\nwithout: majority\ntimeouts: manual\nat 0 ms: isolate S1; time out S1, S2\n\
+         +100 ms: write x=1 by c1 to S1; write x=2 by c2 to S2\n\
+         +100 ms: expect S1 applied x=1 and S2 applied x=2 and S1 never applied x=2 and S2 never applied x=1\n\
+         then: expect violated election-safety, log-matching, state-machine-safety",
+    );
+}

@@ -101,7 +101,7 @@ fn negate_role(positive: Condition) -> Condition {
     match positive {
         // "the crashed server is no longer down" denies the role itself, so it holds once nobody has that role.
         Condition::Server(Crashed | AnyWith(Status::Crashed), ServerState::IsDown)
-        | Condition::Server(Candidate | AnyWith(Status::Candidate), ServerState::IsCandidate(None))
+        | Condition::Server(Candidate | AnyWith(Status::Candidate), ServerState::IsCandidate(_))
         | Condition::Server(Follower, ServerState::Follows(None)) => Condition::Not(Box::new(positive)),
         _ => Condition::NegatedVerb(Box::new(positive)),
     }

@@ -85,9 +85,17 @@ impl EventFilter {
             (MessageFate::Sent, Side::Peer) | (MessageFate::Received, Side::Subject) => kind.is_consent(),
             (MessageFate::Missed, _) => false,
         };
-        // A two-stage candidate may have given its vote away, and a plain "message" does not imply any role.
-        let needs_own_vote = matches!(kind, MessageKind::Vote | MessageKind::Message);
-        has_right_direction && (!needs_own_vote || context.tally.latest().has_voted_for_itself(id))
+        has_right_direction
+            && match (kind, side) {
+                // A two-stage candidate may have given its vote away.
+                (MessageKind::Vote, _) => context.tally.latest().has_voted_for_itself(id),
+                // Any server reaches itself, but only a leader is among those that support it.
+                (MessageKind::Message, Side::Peer) => context
+                    .world
+                    .node_of(id)
+                    .is_some_and(|node| node.leader_state().is_some()),
+                _ => true,
+            }
     }
 
     pub(crate) fn count_on(&self, id: NodeId, context: Context<'_>) -> usize {

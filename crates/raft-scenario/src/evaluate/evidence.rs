@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::NodeId;
-use raft_sim::{Client, ClientId, EventId, World};
+use raft_sim::{Call, Client, ClientId, EventId, World};
 
 use super::Context;
 use super::events::{Reading, Readings};
-use crate::condition::{ClientState, Condition};
+use crate::condition::{ClientState, Condition, ServerState};
 use crate::server_selector::ServerSelector;
 use crate::tally::{Events, SAMPLES_MAX, Sample};
 
@@ -19,8 +19,8 @@ pub struct Evidence {
     /// Each role in the conditions, as a script writes it, and the servers that it refers to. For `None`, those are the
     /// servers that had the role when an event happened.
     pub roles: BTreeMap<String, Option<Vec<NodeId>>>,
-    /// `None` unless a condition is about events.
-    pub events: Option<CountedEvents>,
+    /// One for each condition about events, without duplicates.
+    pub events: Vec<CountedEvents>,
     /// The last event of the election that `leader:` asks for.
     pub opening_end: Option<EventId>,
     pub waiting: Vec<WaitingClient>,
@@ -42,7 +42,7 @@ pub struct WaitingClient {
     /// Where the client last sent its request.
     pub asked: NodeId,
     pub is_server_down: bool,
-    /// The leader, if that is another server.
+    /// The leader, if that is another server and the client has asked no one else yet.
     pub leader: Option<NodeId>,
 }
 
@@ -57,7 +57,6 @@ impl Evidence {
                 opening_end,
                 ..Evidence::default()
             },
-            seen: BTreeSet::new(),
             clients: BTreeSet::new(),
         };
         // The true parts of a line explain nothing, unless it failed because all of them came true too early.
@@ -79,8 +78,6 @@ impl Evidence {
 struct Collector<'a> {
     context: Context<'a>,
     evidence: Evidence,
-    /// The first event of each count in the total, because two conditions can ask about the same events.
-    seen: BTreeSet<EventId>,
     /// The clients that the conditions name.
     clients: BTreeSet<ClientId>,
 }
@@ -92,8 +89,9 @@ impl Collector<'_> {
             Condition::Not(condition) | Condition::NegatedVerb(condition) => self.add(condition),
             Condition::Either(groups) => groups.iter().flatten().for_each(|part| self.add(part)),
             Condition::Server(who, state) => {
-                self.evidence.asked.extend(who.ids(world));
-                self.add_current_roles([Some(who), state.peers()]);
+                self.add_asked(who, state.counterparts());
+                let leader = (*state == ServerState::IsTheLeader).then_some(&ServerSelector::Leader);
+                self.add_current_roles([Some(who), state.peers(), leader]);
             }
             Condition::Member(who, _) => {
                 self.evidence.asked.extend(who.ids(world));
@@ -102,8 +100,8 @@ impl Collector<'_> {
             Condition::InFlight(filter) => self.add_current_roles(filter.servers()),
             Condition::Happened(who, event) | Condition::HappenedTimes(who, event, _) => {
                 let on = Readings::of_subject(who, event, world).chosen;
-                if let Reading::Servers(ids) = &on {
-                    self.evidence.asked.extend(ids);
+                if let Reading::Servers(_) = on {
+                    self.add_asked(who, event.peers());
                 }
                 self.add_role(who, &on);
                 let peer = self.read_role(event.peers());
@@ -126,6 +124,16 @@ impl Collector<'_> {
             }
             _ => {}
         }
+    }
+
+    /// A subject that names no server leaves out a single peer, as in "nobody can reach S1".
+    fn add_asked(&mut self, who: &ServerSelector, peers: Option<&ServerSelector>) {
+        let world = self.context.world;
+        let means_others = who.is_any() || (who.is_group() && *who != ServerSelector::Majority);
+        let is_left_out = |id| means_others && peers.is_some_and(|peers| peers.ids(world) == [id]);
+        self.evidence
+            .asked
+            .extend(who.ids(world).into_iter().filter(|&id| !is_left_out(id)));
     }
 
     fn add_current_roles<const N: usize>(&mut self, selectors: [Option<&ServerSelector>; N]) {
@@ -154,14 +162,17 @@ impl Collector<'_> {
     }
 
     fn add_events(&mut self, events: Events<'_>, on: &Reading, peer: &Reading) {
-        let counted = self.evidence.events.get_or_insert_default();
+        let mut counted = CountedEvents::default();
         for (servers, count, samples) in events.samples() {
             if !on.includes(servers.on) || !peer.includes(servers.peer) {
                 keep_earliest(&mut counted.others, samples);
-            } else if samples.first().is_some_and(|first| self.seen.insert(first.event.id)) {
+            } else {
                 counted.total += count;
                 keep_earliest(&mut counted.first, samples);
             }
+        }
+        if !self.evidence.events.contains(&counted) {
+            self.evidence.events.push(counted);
         }
     }
 }
@@ -179,12 +190,12 @@ fn waiting_clients(named: &BTreeSet<ClientId>, world: &World) -> Vec<WaitingClie
     let others = world.clients().iter().map(Client::id);
     let others = others.filter(|id| id.0 > workload_clients && !named.contains(id));
     let waiting = named.iter().copied().chain(others).filter_map(|id| {
-        let asked = world.client(id)?.call()?.asked;
+        let &Call { asked, tries, .. } = world.client(id)?.call()?;
         Some(WaitingClient {
             id,
             asked,
             is_server_down: world.server(asked).is_some_and(|server| server.node().is_none()),
-            leader: world.leader().filter(|&leader| leader != asked),
+            leader: world.leader().filter(|&leader| leader != asked && tries == 1),
         })
     });
     waiting.take(SAMPLES_MAX).collect()

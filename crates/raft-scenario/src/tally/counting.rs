@@ -90,7 +90,13 @@ impl EventTally {
                 took_effect,
             } => {
                 self.add_event(ServerEvent::Applied(*index), event);
-                if let Some((key, value)) = self.writes_by_position.get(&(*index, *term)).cloned() {
+                // With a rule off, two servers can have different entries at one position. So the position only decides
+                // if the server has already compacted its entry.
+                let write = match on.and_then(|id| world.entry(id, *index)) {
+                    Some(entry) => key_and_value(&entry.payload).map(|(key, value)| (key.clone(), value.clone())),
+                    None => self.writes_by_position.get(&(*index, *term)).cloned(),
+                };
+                if let Some((key, value)) = write {
                     if *took_effect {
                         self.add_event(ServerEvent::AppliedWrite(key.clone(), value.clone()), event);
                     }
