@@ -3,7 +3,7 @@
 import { createReadStream, readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 
-import { stampOf } from "../clips/film.js";
+import { stampOf } from "../clips/reel.js";
 import { ScriptImage } from "../clips/image.js";
 import { NAMES } from "../element/built.js";
 import { readScript } from "../element/script-file.js";
@@ -58,7 +58,7 @@ export async function draw(file, output, flags) {
     const format = named ?? (image.asksForClip && !isStill ? "gif" : "svg");
     if (format !== "gif") return await stillDrawing(image.draw(flags), format);
     if (image.outline.show === "sequence") console.error(`${name}: ${words("clip_of_sequence")}`);
-    return await clipDrawing(image.film(), name);
+    return await clipDrawing(image.reel(), name);
   } catch (reason) {
     throw new Refusal(`${name}: ${/** @type {Error} */ (reason).message}`, image.exceedsLimit ? TOO_LARGE : FAILED);
   } finally {
@@ -81,9 +81,9 @@ async function stillDrawing({ svg, picture, alternative, step }, format) {
   };
 }
 
-/** @type {(film: import("../clips/film.js").Film, name: string) => Promise<Drawing>} */
-async function clipDrawing(film, name) {
-  const comment = await film.stamp();
+/** @type {(reel: import("../clips/reel.js").Reel, name: string) => Promise<Drawing>} */
+async function clipDrawing(reel, name) {
+  const comment = await reel.stamp();
   /** @param {string} text */
   const showStatus = (text) => {
     if (!process.stderr.isTTY) return;
@@ -96,7 +96,7 @@ async function clipDrawing(film, name) {
   return {
     format: "gif",
     matches: (old) => old.includes(comment),
-    content: () => drawGIF(film, { comment, onProgress }).finally(() => showStatus("")),
+    content: () => drawGIF(reel, { comment, onProgress }).finally(() => showStatus("")),
   };
 }
 

@@ -35,11 +35,11 @@ export async function drawPNG(svg, stamp) {
 }
 
 /**
- * @param {import("../clips/film.js").Film} film
+ * @param {import("../clips/reel.js").Reel} reel
  * @param {import("../clips/gif.js").Job} job
  */
-export async function drawGIF(film, job) {
-  const { width, height, frames } = film;
+export async function drawGIF(reel, job) {
+  const { width, height, frames } = reel;
   const sharp = await sharpFor(frames);
   /** @param {string} svg */
   const draw = async (svg) => {
@@ -62,7 +62,7 @@ export async function drawGIF(film, job) {
     begun.delete(frame);
     return pixels;
   };
-  return encode(film, pixelsOf, job);
+  return encode(reel, pixelsOf, job);
 }
 
 /**

@@ -18,21 +18,21 @@ export function toGIF(clip, options, job) {
 }
 
 /**
- * @param {Pick<import("./film.js").Film, "width" | "height" | "delays" | "frame">} film
+ * @param {Pick<import("./reel.js").Reel, "width" | "height" | "delays" | "frame">} reel
  * @param {import("./gif.js").Job} [job]
  */
-export async function drawGIF(film, job) {
-  const { width, height } = film;
+export async function drawGIF(reel, job) {
+  const { width, height } = reel;
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
   const pixelsOf = async (/** @type {number} */ frame) => {
     // Yield explicitly, because an image can load without giving the browser a chance to handle input.
     await nextTask();
     job?.signal?.throwIfAborted();
-    context.drawImage(await imageOf(film.frame(frame)), 0, 0, width, height);
+    context.drawImage(await imageOf(reel.frame(frame)), 0, 0, width, height);
     return new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
   };
-  return new Blob([await encode(film, pixelsOf, job)], { type: "image/gif" });
+  return new Blob([await encode(reel, pixelsOf, job)], { type: "image/gif" });
 }
 
 /** Yields to the event loop. It uses a message, because a timer would be delayed in a hidden tab. */

@@ -4,7 +4,7 @@
 
 import { withSource } from "../element/image-file.js";
 import { parseScenarioFile } from "../element/scenario.js";
-import { Film } from "./film.js";
+import { Reel } from "./reel.js";
 
 /**
  * What to draw instead of what the script asks for.
@@ -19,7 +19,7 @@ import { Film } from "./film.js";
  * @property {number} [line] its line number, if it is in the script
  */
 
-/** Call `play` or `takeDraft`, then `draw` or `film`, and finally `free`. Error messages are meant for the script's author. */
+/** Call `play` or `takeDraft`, then `draw` or `reel`, and finally `free`. Error messages are meant for the script's author. */
 export class ScriptImage {
   #figure;
   #script;
@@ -80,12 +80,12 @@ export class ScriptImage {
     return this.outline.asked?.value ?? (step === "strip" ? "strip" : `step ${step}`);
   }
 
-  /** The frames of the whole story. Throws if it is too long for a clip. */
-  film() {
+  /** The frames of the whole script. Throws if it is too long for a clip. */
+  reel() {
     this.#figure.open(String(this.outline.steps));
-    const clip = this.#figure.story();
+    const clip = this.#figure.animation();
     try {
-      return new Film(clip);
+      return new Reel(clip);
     } catch (reason) {
       if (reason instanceof WebAssembly.RuntimeError) throw reason;
       throw new Error(this.#words("long_clip", this.outline.secondsMax), { cause: reason });
@@ -117,7 +117,7 @@ export class ScriptImage {
     }
 
     const [svg, alternative] = drawn;
-    // A diagram of the whole story comes alive at its end.
+    // A diagram of the whole script comes alive at its end.
     const source = {
       script: this.#script,
       step: step === "strip" && show === "sequence" ? steps : step,

@@ -85,7 +85,7 @@ export async function runCommands(instance, commandLine) {
     let result;
     try {
       const { name, value } = parseCommand(command);
-      if (!isHidden && opensStory(commands.slice(nth))) {
+      if (!isHidden && opensPassage(commands.slice(nth))) {
         // Nothing is awaited, so the program gets the goal before it has drawn the instructions' result.
         ask(instance, "do-and-play", value);
         instance.element.play();
@@ -115,7 +115,7 @@ export async function runCommands(instance, commandLine) {
  * Whether commands begin with instructions that lead straight to an `--until`, which then shows them one by one.
  * @param {string[]} commands
  */
-function opensStory(commands) {
+function opensPassage(commands) {
   const afterInstructions = commands.findIndex((command) => !command.startsWith("--do="));
   return afterInstructions > 0 && commands[afterInstructions].startsWith("--until=");
 }

@@ -61,8 +61,8 @@ export class Figure {
   seek(time: string): void;
   poster(): [svg: string, alternative: string];
   strip(): [svg: string, alternative: string];
-  /** The whole story, for an animation. The caller frees it. */
-  story(): Clip;
+  /** The whole script, for an animation. The caller frees it. */
+  animation(): Clip;
   narrowHeight(): number;
   sheet(): Element | undefined;
   free(): void;

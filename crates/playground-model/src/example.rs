@@ -78,7 +78,7 @@ pub struct Example {
     pub text: Rc<str>,
     /// The recording's code, positioned at the first stop.
     pub code: Rc<str>,
-    /// Where the story begins, as a step count and a time. This skips an election that only sets the stage.
+    /// Where the first step begins, as a step count and a time. This skips an election that only sets the stage.
     pub start_step: u64,
     pub start_us: u64,
     pub stops: Vec<Stop>,

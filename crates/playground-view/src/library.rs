@@ -20,7 +20,7 @@ use raft_sim::{Command, Instant, Moment, Timeline};
 
 use super::cast::cast;
 use super::looks::{presentation, sequence_options};
-use super::sequence::story_start_us;
+use super::sequence::plot_start_us;
 use super::steps_back::add_steps_back;
 
 #[cfg(not(target_family = "wasm"))]
@@ -38,7 +38,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     let search_terms = search_terms(scenario, lang);
 
     let sequence = to_sequence_options(scenario, play, stops[0].moment(), lang);
-    let start = story_start(play, &sequence).min(stops[0].moment());
+    let start = plot_start(play, &sequence).min(stops[0].moment());
     add_outlines(scenario, play, &mut stops, lang);
     // Record at each stop how far the leader has lowered its followers' nextIndex since the previous one.
     add_steps_back(&play.recording, &mut stops);
@@ -74,10 +74,10 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
 }
 
 /// Where the film begins: with the sequence diagram, and before any command at that time. If the author has something
-/// to say before then, the opening is part of the story.
-fn story_start(play: &Play, sequence: &SequenceOptions) -> Moment {
+/// to say before then, the opening is part of the first step.
+fn plot_start(play: &Play, sequence: &SequenceOptions) -> Moment {
     let at = match play.narration.first() {
-        Some(line) if line.moment.at.0 < sequence.from_us => play.story_start.unwrap_or_default(),
+        Some(line) if line.moment.at.0 < sequence.from_us => play.plot_start.unwrap_or_default(),
         _ => Instant(sequence.from_us),
     };
     let mut commands = play.recording.commands.iter().map(|&(moment, _)| moment);
@@ -153,9 +153,9 @@ fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lan
 
     // Start at `begin the diagram`, or else after the election that `leader:` asks for. If the script has neither,
     // choose a time from the recording.
-    let from_us = match start.map(|start| start.at).or(play.story_start) {
+    let from_us = match start.map(|start| start.at).or(play.plot_start) {
         Some(at) => at.0,
-        None => story_start_us(&play.recording, first_stop),
+        None => plot_start_us(&play.recording, first_stop),
     };
 
     // The operator needs a lifeline only if the diagram includes one of its requests to the leader.
@@ -173,7 +173,7 @@ fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lan
     }
 }
 
-/// A story with clients is about their requests. But a no-op that follows a write can be what commits it (§5.4.2).
+/// An example with clients is about their requests. But a no-op that follows a write can be what commits it (§5.4.2).
 fn are_no_ops_incidental(play: &Play) -> bool {
     let has_later_no_op = play.world.servers().iter().any(|server| {
         let log = server.log();

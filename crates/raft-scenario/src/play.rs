@@ -36,7 +36,7 @@ pub(crate) use cluster::delays_election;
 pub struct Play {
     pub recording: Recording,
     /// When the election that `leader:` asks for was over.
-    pub story_start: Option<Instant>,
+    pub plot_start: Option<Instant>,
     pub end: Moment,
     /// The trace hash at the last moment.
     pub trace_hash: TraceHash,
@@ -328,7 +328,7 @@ impl Playing {
             runner.warnings.push(Warning { line, message });
         }
         Play {
-            story_start: runner.story_start,
+            plot_start: runner.plot_start,
             end: runner.world.moment(),
             trace_hash: runner.world.trace_hash(),
             world: runner.world,

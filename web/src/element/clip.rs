@@ -5,7 +5,7 @@
 
 use js_sys::Reflect;
 use playground_text::{Lang, Text, share};
-use raft_playground::clip::{self, Film, Look, Range};
+use raft_playground::clip::{self, Look, Range, Reel};
 use raft_playground::model::Layers;
 use raft_playground::palette::Theme;
 use raft_playground::picture::Arrangement;
@@ -40,7 +40,7 @@ pub struct Clip {
     look: Look,
     lang: Lang,
     /// The animation that `plan` last prepared.
-    film: Option<Film>,
+    reel: Option<Reel>,
 }
 
 impl Clip {
@@ -49,7 +49,7 @@ impl Clip {
             clip,
             look,
             lang,
-            film: None,
+            reel: None,
         }
     }
 }
@@ -105,16 +105,16 @@ impl Clip {
     /// Fails if an option is invalid or the range is too long.
     pub fn plan(&mut self, options: &JsValue) -> Result<JsValue, JsError> {
         let (range, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
-        let film = self.clip.film(&range, &look).map_err(|problem| self.error(&problem))?;
-        let (width, height) = film.size();
-        let delays_ms: Vec<_> = film.delays_ms().map(|ms| ms as f64).collect();
-        self.film = Some(film);
+        let reel = self.clip.reel(&range, &look).map_err(|problem| self.error(&problem))?;
+        let (width, height) = reel.size();
+        let delays_ms: Vec<_> = reel.delays_ms().map(|ms| ms as f64).collect();
+        self.reel = Some(reel);
         Ok(to_js(&(width, height, delays_ms)))
     }
 
     /// Renders a frame of the most recently planned clip as SVG.
     pub fn frame(&mut self, nth: usize) -> Option<String> {
-        Some(self.clip.frame(self.film.as_ref()?, nth)?.to_string())
+        Some(self.clip.frame(self.reel.as_ref()?, nth)?.to_string())
     }
 
     /// Renders the strip as SVG.

@@ -3,7 +3,7 @@
 //! The script uses a [`Figure`] in four steps. It creates the figure from an element's attributes. It may then load an
 //! example, with [`Figure::play`] or [`Figure::choose_example`]. It chooses a moment with [`Figure::open`], which puts
 //! the loaded example into the session, or with [`Figure::seek`]. Finally it draws a poster, a sheet or a strip, or
-//! hands its story to a clip.
+//! hands its history to a clip.
 //!
 //! A *sheet* is a poster as an element for printing.
 
@@ -229,8 +229,8 @@ impl Figure {
         let locale = self.locale();
         let look = self.look();
         if look.is_sequence {
-            let story = self.clip().sequence(None, &look);
-            return Ok(self.svg_and_alt_text(story));
+            let diagram = self.clip().sequence(None, &look);
+            return Ok(self.svg_and_alt_text(diagram));
         }
         // Without captions, the steps are the events in a clip's default range.
         let has_captions = self.example.as_ref().is_some_and(|example| example.has_captions());
@@ -243,8 +243,8 @@ impl Figure {
         Ok(self.svg_and_alt_text(strip))
     }
 
-    /// The whole story, for an animation. The caller frees it.
-    pub fn story(&mut self) -> super::clip::Clip {
+    /// The whole script, for an animation. The caller frees it.
+    pub fn animation(&mut self) -> super::clip::Clip {
         let locale = self.locale();
         let look = self.look();
         super::clip::Clip::new(Clip::of_story(&mut self.session, locale), look, locale.lang)

@@ -82,7 +82,7 @@ export class FigurePane {
 
       const isClip = image.asksForClip;
       const preview = isClip
-        ? this.#animate(image.film(), title)
+        ? this.#animate(image.reel(), title)
         : Object.assign(await imageOf(svg), { alt: alternative });
       const usage = html("p", {}, wordsOf(lang, editorTexts)(isClip ? "use_clip" : "use_image"));
       const code = html("code", {}, markdown(title, `${file.name}.${isClip ? "gif" : "svg"}`, ""));
@@ -100,13 +100,13 @@ export class FigurePane {
     return new ScriptImage(this.#page.web, script, { theme: "auto", lang: fileTag(lang) }, wordsOf(lang, renderTexts));
   }
 
-  /** @type {(film: import("../../clips/film.js").Film, title: string) => HTMLElement} */
-  #animate(film, title) {
+  /** @type {(reel: import("../../clips/reel.js").Reel, title: string) => HTMLElement} */
+  #animate(reel, title) {
     const { canvas } = this.#animation;
     canvas.ariaLabel = title;
     if (matchMedia("(prefers-reduced-motion: reduce)").matches)
-      this.#animation.show(film.frame(film.delays.length - 1));
-    else this.#animation.play(film, film.delays);
+      this.#animation.show(reel.frame(reel.delays.length - 1));
+    else this.#animation.play(reel, reel.delays);
     return canvas;
   }
 
@@ -120,8 +120,8 @@ export class FigurePane {
     this.#isSavingClip = this.#saveClip.disabled = true;
     try {
       image.takeDraft(this.#page.playground);
-      const film = image.film();
-      download(await drawGIF(film, { comment: await film.stamp(), onProgress }), "image/gif", `${name}.gif`);
+      const reel = image.reel();
+      download(await drawGIF(reel, { comment: await reel.stamp(), onProgress }), "image/gif", `${name}.gif`);
     } catch (reason) {
       this.#showError(reason);
     } finally {

@@ -19,7 +19,7 @@ use raft_scenario::included::{CHAPTERS, Included, SYNONYMS};
 use raft_scenario::{Play, Scenario};
 use raft_sim::{Code, Moment, Timeline};
 
-use super::{blank_stop, story_start, to_example, to_sequence_options};
+use super::{blank_stop, plot_start, to_example, to_sequence_options};
 use crate::cast::cast;
 use crate::outcomes::{Endings, HistoryEnd, Outcomes, outcomes};
 
@@ -200,7 +200,7 @@ impl Twin {
 
         let stop = blank_stop(ends.on.moment());
         let sequence = to_sequence_options(scenario, &play, stop.moment(), Lang::En);
-        let start = story_start(&play, &sequence).min(stop.moment());
+        let start = plot_start(&play, &sequence).min(stop.moment());
         Twin {
             rule,
             start,

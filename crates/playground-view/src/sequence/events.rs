@@ -131,7 +131,7 @@ impl Listener {
             EventKind::RequestDelivered { message, .. } => {
                 self.recorder.end(message.0, Fate::Arrived);
                 if let Some(server) = event.server.and_then(|id| world.server(id))
-                    && self.recorder.is_story()
+                    && self.recorder.has_plot()
                 {
                     self.observe_append(world, server);
                 }
@@ -238,7 +238,7 @@ impl Listener {
     fn observe_write_issued(&mut self, world: &World, server: &Server, seq: Seq, first: Index, last: Index) {
         let id = server.id().0;
         self.logs.insert(id, server.log().clone());
-        if self.recorder.is_story() && !are_no_ops(server, first.0, last.0) {
+        if self.recorder.has_plot() && !are_no_ops(server, first.0, last.0) {
             self.writes.push(PendingWrite {
                 server: id,
                 seq,

@@ -300,7 +300,7 @@ fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
 ///
 /// This is the time of the first command other than a forced timeout, provided that exactly one leader has been elected
 /// by then and the first caption, at `first_stop`, does not come earlier. Otherwise it is 0.
-pub(crate) fn story_start_us(recording: &Recording, first_stop: Moment) -> u64 {
+pub(crate) fn plot_start_us(recording: &Recording, first_stop: Moment) -> u64 {
     let is_setup = |command: &Command| matches!(command, Command::TimeOut { .. });
     let mut commands = recording.commands.iter();
     match commands.find(|(_, command)| !is_setup(command)) {

@@ -384,7 +384,7 @@ impl Recorder {
 
     /// Whether the diagram has captions or notes. Only then are minor badges recorded, because they would use up the
     /// rows of other diagrams.
-    pub(super) fn is_story(&self) -> bool {
+    pub(super) fn has_plot(&self) -> bool {
         !self.captioned_moments.is_empty()
     }
 

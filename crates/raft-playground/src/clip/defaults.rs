@@ -2,7 +2,7 @@
 //!
 //! | the playground shows | the clip covers | method |
 //! | --- | --- | --- |
-//! | a script that is filmed by itself | its whole story | `story_range` |
+//! | a script that is filmed by itself | all of it | `whole_range` |
 //! | an example with stops | all the stops | `example_range` |
 //! | an example without stops | its commands and their consequences | `script_range` |
 //! | the reader's own cluster | the reader's last action and its consequences | `last_action_range` |
@@ -85,7 +85,7 @@ impl Clip {
         current_us..=current_us
     }
 
-    /// The range from the start of the story until the last stop.
+    /// The range from the start of the example until the last stop.
     fn whole_example_range(&mut self, script: &Script) -> Range {
         let last_stop_us = self.stops[self.stops.len() - 1].at_us;
         if self.stops.len() == 1 {
@@ -98,7 +98,7 @@ impl Clip {
     }
 
     /// The range from the author's first action or line to the script's last caption, or else to its end.
-    pub(super) fn story_range(&mut self, script: &Script) -> Range {
+    pub(super) fn whole_range(&mut self, script: &Script) -> Range {
         let Some(example) = self.example.clone() else {
             return self.script_range(script);
         };
@@ -114,7 +114,7 @@ impl Clip {
         if example.has_captions() && last_stop_us > from_us {
             from_us..=last_stop_us
         } else {
-            // No caption ends the story, so it runs until the cluster has settled.
+            // No caption ends the script, so it runs until the cluster has settled.
             from_us..=last_stop_us.max(*self.script_range(script).end())
         }
     }
@@ -150,8 +150,8 @@ impl Clip {
 
     /// How long a range takes to play with the default look; `None` if it is too long.
     pub(super) fn duration_ms(&mut self, range: &Range) -> Option<u64> {
-        let film = self.film(range, &Look::default());
-        film.ok().map(|film| film.delays_ms().sum())
+        let reel = self.reel(range, &Look::default());
+        reel.ok().map(|reel| reel.delays_ms().sum())
     }
 
     /// Whether a range is short enough to be filmed at all. It may still last longer than `DURATION_MS_MAX`.

@@ -1,18 +1,18 @@
 //! Clips and strips: a stretch of a history as a list of moments, each drawn by the SVG writer.
 //!
 //! A clip is an animation, and a strip is one image of numbered stills. A [`Clip`] draws both. For an animation, call
-//! [`Clip::film`] once to plan the frames, and then [`Clip::frame`] for each. A strip takes only [`Clip::strip`].
+//! [`Clip::reel`] once to plan the frames, and then [`Clip::frame`] for each. A strip takes only [`Clip::strip`].
 //!
 //! A [`Clip`] has its own copy of the history, so the page can keep playing while it is drawn. `shots` finds the
-//! moments that get a caption, and `film` fills the time between them with the director's beats.
+//! moments that get a caption, and `reel` fills the time between them with the director's beats.
 //! `defaults` chooses the range, `poster` draws a single shot, and `strip` draws several.
 //!
 //! The *reader* is the person who saves the clip.
 
 mod calm;
 mod defaults;
-mod film;
 mod poster;
+mod reel;
 mod sequence;
 mod shots;
 mod strip;
@@ -22,7 +22,7 @@ use std::rc::Rc;
 
 use playground_text::{Locale, Text, share as words};
 
-pub use film::{Film, SECONDS_MAX};
+pub use reel::{Reel, SECONDS_MAX};
 
 use playground_model::example::{Example, OpenExample};
 use playground_model::prose::{self, Span};
@@ -101,12 +101,12 @@ impl Clip {
         clip
     }
 
-    /// A clip of the open example's whole story. Unlike [`Clip::of_session`], it never chooses a part of a long story,
+    /// A clip of the whole open example. Unlike [`Clip::of_session`], it never chooses a part of a long example,
     /// so filming it can fail.
     pub fn of_story(session: &mut Session, locale: impl Into<Locale>) -> Clip {
         let mut clip = Clip::of_moment(session, locale);
         let script = Script::of(session);
-        clip.default_range = clip.story_range(&script);
+        clip.default_range = clip.whole_range(&script);
         clip
     }
 
@@ -235,13 +235,13 @@ impl Clip {
     }
 
     /// Draws a frame. Drawing frames in order is fastest.
-    pub fn frame(&mut self, film: &Film, nth: usize) -> Option<Element> {
-        let frame = film.frames.get(nth)?;
-        let shot = &film.shots[frame.shot];
+    pub fn frame(&mut self, reel: &Reel, nth: usize) -> Option<Element> {
+        let frame = reel.frames.get(nth)?;
+        let shot = &reel.shots[frame.shot];
         let still = Still {
-            size: film.layout.area,
+            size: reel.layout.area,
             is_frame: true,
-            ..self.still_settings(&film.look)
+            ..self.still_settings(&reel.look)
         };
         let (spans, is_past) = match &frame.subtitle {
             Some(subtitle) => (vec![Span::words(subtitle.text.text(self.locale))], subtitle.is_past),
@@ -264,8 +264,8 @@ impl Clip {
             &still,
             &scene,
             frame.position.us,
-            film.look.has_captions.then_some(&caption),
-            film.layout,
+            reel.look.has_captions.then_some(&caption),
+            reel.layout,
         ))
     }
 

@@ -165,7 +165,7 @@ impl Clip {
             picture.summary(&scene.servers).text(self.locale)
         });
         let shot = Shot::of_text(us, text);
-        // An example's story can begin between two steps that have the same time.
+        // An example can begin between two steps that have the same time.
         match self.example.as_ref().map(|example| example.start()) {
             Some(start) if start.at.0 == *range.start() => Shot {
                 pose: start.into(),

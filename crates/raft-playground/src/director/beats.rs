@@ -58,8 +58,8 @@ struct Draft {
     sent_until_us: Option<u64>,
 }
 
-/// The beats of a film that tells a story, up to a stop.
-pub(crate) fn of_story(
+/// The beats of a film that tells a passage, up to a stop.
+pub(crate) fn of_passage(
     footage: &Footage,
     outline: &Outline,
     stop: Moment,

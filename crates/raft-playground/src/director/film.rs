@@ -1,6 +1,6 @@
 //! A film says which moment and which line are on screen at each real time. It is plain data.
 //!
-//! In a [story](Film::of_story), the picture waits for the lines. In [free play](Film::of_free_play), it never waits,
+//! In a [passage](Film::of_passage), the picture waits for the lines. In [free play](Film::of_free_play), it never waits,
 //! and the lines that there is no time to read are left out.
 
 use playground_model::Subtitle;
@@ -51,7 +51,7 @@ pub(crate) struct Film {
     pace: Pace,
     holds: Vec<Hold>,
     lines: Vec<Line>,
-    /// Where a story ends.
+    /// Where a passage ends.
     stop: Option<Moment>,
 }
 
@@ -75,7 +75,7 @@ pub(super) struct Line {
 
 impl Film {
     /// Adds to a pace the holds that the reader needs for each beat, and for each of the `poses`.
-    pub(super) fn of_story(pace: Pace, beats: &[Beat], poses: &[Moment], stop: Moment, locale: Locale) -> Film {
+    pub(super) fn of_passage(pace: Pace, beats: &[Beat], poses: &[Moment], stop: Moment, locale: Locale) -> Film {
         let mut film = Film {
             pace,
             stop: Some(stop),

@@ -4,10 +4,10 @@
 //! 2. `beats` chooses the lines, and gives each a stretch of moments.
 //! 3. `attention` gives each cue, and each wait between two cues, its time on screen.
 //! 4. `pace` joins those times into a `Pace` whose speed changes smoothly.
-//! 5. `film` adds the lines to the pace, and holds the picture until they can have been read. `story` sets
-//!    the limits on a story's length.
+//! 5. `film` adds the lines to the pace, and holds the picture until they can have been read. `timing` sets
+//!    the limits on a passage's length.
 //!
-//! A *story* is the way to an example's stop or to a goal of the embedding page. Everything else is *free play*.
+//! A *passage* is the way to an example's stop or to a goal of the embedding page. Everything else is *free play*.
 //! Real time is in seconds unless a name says otherwise, and cluster time is in microseconds.
 
 mod attention;
@@ -18,7 +18,7 @@ mod flights;
 mod pace;
 mod reading;
 pub(crate) mod scout;
-mod story;
+mod timing;
 
 use playground_model::example::Outline;
 use playground_model::{Layers, Subtitle};
@@ -30,7 +30,7 @@ pub(crate) use film::Film;
 pub use film::Position;
 pub use flights::Flight;
 pub use reading::reading_us;
-pub(crate) use story::tell;
+pub(crate) use timing::tell;
 
 use attention::Attention;
 use beats::Beat;
@@ -49,8 +49,8 @@ pub(crate) struct Brief {
     pub(crate) locale: Locale,
     /// Where playback will pause, if that is known.
     pub(crate) stop: Option<Moment>,
-    /// Whether the way to the stop is a story.
-    pub(crate) is_story: bool,
+    /// Whether the way to the stop is a passage.
+    pub(crate) is_passage: bool,
     /// In a puzzle, the reader acts during the waits, so they keep this speed: cluster time per second.
     pub(crate) thinking_speed: Option<f64>,
     /// The cluster time per second, if the reader has chosen a constant speed.
@@ -79,7 +79,7 @@ impl Director {
         look_ahead: impl FnOnce(Option<u64>) -> Footage,
     ) {
         let is_on_course = brief.constant_speed.is_some() || now_us <= self.film.position(self.played_us).us;
-        let is_over = self.played_us >= self.film.real_us() && self.story_stop().is_none();
+        let is_over = self.played_us >= self.film.real_us() && self.passage_stop().is_none();
         let is_used_up = is_over || self.review_us.is_some_and(|us| now_us >= us);
         if is_on_course && self.brief == Some(brief) && !is_used_up {
             return;
@@ -95,8 +95,8 @@ impl Director {
 
         self.review_us = None;
         self.film = match brief.stop {
-            Some(stop) if brief.is_story && brief.constant_speed.is_none() => {
-                let beats = beats::of_story(&footage, outline, stop, brief.layers, brief.locale);
+            Some(stop) if brief.is_passage && brief.constant_speed.is_none() => {
+                let beats = beats::of_passage(&footage, outline, stop, brief.layers, brief.locale);
                 tell(&footage, &beats, stop, brief.layers, brief.locale)
             }
             _ => self.plan_free_play(&footage, brief, outline),
@@ -109,7 +109,7 @@ impl Director {
     fn plan_free_play(&mut self, footage: &Footage, brief: Brief, outline: &Outline) -> Film {
         let from_us = footage.from.at.0;
         let beats = match brief.stop {
-            Some(stop) if brief.is_story => beats::of_story(footage, outline, stop, brief.layers, brief.locale),
+            Some(stop) if brief.is_passage => beats::of_passage(footage, outline, stop, brief.layers, brief.locale),
             _ => beats::of_free_play(footage, brief.layers),
         };
         let glimpses = glimpses(&beats, footage.glance_us);
@@ -156,14 +156,14 @@ impl Director {
         self.played_us = self.film.pace().real_us_at(now_us);
     }
 
-    /// The stop at which playback must not pause yet, because its story's last line is still being read.
+    /// The stop at which playback must not pause yet, because its passage's last line is still being read.
     pub(crate) fn withheld_stop(&self) -> Option<Moment> {
-        self.story_stop().filter(|_| self.played_us < self.film.real_us())
+        self.passage_stop().filter(|_| self.played_us < self.film.real_us())
     }
 
-    fn story_stop(&self) -> Option<Moment> {
+    fn passage_stop(&self) -> Option<Moment> {
         self.brief
-            .filter(|brief| brief.is_story && brief.constant_speed.is_none())?
+            .filter(|brief| brief.is_passage && brief.constant_speed.is_none())?
             .stop
     }
 

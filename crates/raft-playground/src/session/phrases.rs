@@ -30,7 +30,7 @@ impl Session {
     }
 
     /// Makes playback pause as soon as a goal is met, and keep going through any violation until then. If the goal is
-    /// near, the way there is told as a story, which begins with the instructions that have just been carried out.
+    /// near, the way there is told line by line, which begins with the instructions that have just been carried out.
     /// Fails if the text is not a valid goal.
     pub fn stop_when<'a>(&mut self, goal: impl Into<Phrase<'a>>) -> Result<(), Text> {
         let goal = goal.into();

@@ -157,7 +157,7 @@ impl Playhead {
         self.playback.advance(self.now_us(), elapsed_us)
     }
 
-    /// Goes back to before the commands that the page has not seen yet, so that a story can show them one by one.
+    /// Goes back to before the commands that the page has not seen yet, so that a film can show them one by one.
     pub(crate) fn rewind_unreported_commands(&mut self) {
         if let Some(moment) = self.unreported_from {
             self.jump_within_history(moment);

@@ -77,20 +77,20 @@ impl Session {
     fn brief(&self) -> Brief {
         let now = self.timeline().moment();
         let attempt = self.example.attempt();
-        // A story goes on at its stop until the last line has been read.
-        let story_stops = [self.run_target(), self.stop_condition.expected()];
-        let story_stop = story_stops.into_iter().flatten().filter(|&stop| stop >= now).min();
+        // A passage goes on at its stop until the last line has been read.
+        let passage_stops = [self.run_target(), self.stop_condition.expected()];
+        let passage_stop = passage_stops.into_iter().flatten().filter(|&stop| stop >= now).min();
         let other_stops = [
             self.questions.next_stop(now),
             attempt.and_then(|attempt| attempt.solved_at(now)),
         ];
         let other_stops = other_stops.into_iter().flatten().filter(|&stop| stop > now);
-        let stop = other_stops.chain(story_stop).min();
+        let stop = other_stops.chain(passage_stop).min();
         Brief {
             layers: self.watched_layers,
             locale: self.locale,
             stop,
-            is_story: stop.is_some() && stop == story_stop,
+            is_passage: stop.is_some() && stop == passage_stop,
             thinking_speed: attempt.map(PuzzleAttempt::thinking_speed),
             constant_speed: self.bench.playhead.playback.constant_speed(),
         }

@@ -316,7 +316,7 @@ impl Player for Viewer {
                 layers: self.watched_layers,
                 locale: Locale::default(),
                 stop: None,
-                is_story: false,
+                is_passage: false,
                 thinking_speed: None,
                 constant_speed: None,
             };

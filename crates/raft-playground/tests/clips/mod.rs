@@ -5,7 +5,7 @@ mod ranges;
 mod strips;
 
 use playground_text::Lang;
-use raft_playground::clip::{Clip, Film, Look};
+use raft_playground::clip::{Clip, Look, Reel};
 use raft_playground::session::{Action, Session};
 use raft_playground::view::library;
 
@@ -40,14 +40,14 @@ fn write(key: &str, value: &str) -> Action {
     }
 }
 
-fn default_film(clip: &mut Clip) -> Film {
-    let film = clip.film(&clip.default_range(), &Look::default());
-    film.unwrap_or_else(|problem| panic!("{}", problem.text(Lang::En)))
+fn default_film(clip: &mut Clip) -> Reel {
+    let reel = clip.reel(&clip.default_range(), &Look::default());
+    reel.unwrap_or_else(|problem| panic!("{}", problem.text(Lang::En)))
 }
 
-fn frames(clip: &mut Clip, film: &Film) -> Vec<String> {
+fn frames(clip: &mut Clip, reel: &Reel) -> Vec<String> {
     (0..)
-        .map_while(|nth| clip.frame(film, nth))
+        .map_while(|nth| clip.frame(reel, nth))
         .map(|frame| frame.to_string())
         .collect()
 }

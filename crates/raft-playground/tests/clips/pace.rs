@@ -1,9 +1,9 @@
-//! How long a clip's film stays on each frame and caption.
+//! How long a clip's reel stays on each frame and caption.
 //!
 //! `session_after` performs actions at the given milliseconds, in a cluster that S1 leads.
 
 use playground_text::Lang;
-use raft_playground::clip::{Clip, Film, Look};
+use raft_playground::clip::{Clip, Look, Reel};
 use raft_playground::session::Action;
 
 use super::{default_film, frames, session_after, with_example};
@@ -13,14 +13,14 @@ use crate::controls::Controls;
 fn elections_that_nobody_can_win_still_make_a_short_clip() {
     let mut session = session_after([1, 2, 3].map(|server| (800, Action::Crash { server })));
     let mut clip = Clip::of_session(&mut session, Lang::En);
-    let film = default_film(&mut clip);
+    let reel = default_film(&mut clip);
 
     // The clip shows a failed election and the next attempt, rather than ending at the crashes.
-    let lines: Vec<String> = captions(&mut clip, &film).into_iter().map(|(line, _)| line).collect();
+    let lines: Vec<String> = captions(&mut clip, &reel).into_iter().map(|(line, _)| line).collect();
     for words in ["term 2", "tries again"] {
         assert!(lines.iter().any(|line| line.contains(words)), "{lines:?}");
     }
-    assert!(film.delays_ms().sum::<u64>() <= 30_000);
+    assert!(reel.delays_ms().sum::<u64>() <= 30_000);
 
     session.seek_to_us(*clip.default_range().end());
     assert_eq!(session.timeline().world().leader(), None);
@@ -29,8 +29,8 @@ fn elections_that_nobody_can_win_still_make_a_short_clip() {
 #[test]
 fn waiting_is_shortened_and_the_loop_rests_at_its_end() {
     let mut clip = Clip::of_session(&mut session_after([(3_000, Action::Pause)]), Lang::En);
-    let film = clip.film(&(1_000_000..=3_000_000), &Look::default());
-    let delays: Vec<u64> = film.expect("a film").delays_ms().collect();
+    let reel = clip.reel(&(1_000_000..=3_000_000), &Look::default());
+    let delays: Vec<u64> = reel.expect("a reel").delays_ms().collect();
     assert!(
         delays.len() < 80,
         "two seconds of heartbeats take {} frames",
@@ -40,7 +40,7 @@ fn waiting_is_shortened_and_the_loop_rests_at_its_end() {
 }
 
 /// Each caption of a clip, with how long it stays. A caption is known by its first line.
-fn captions(clip: &mut Clip, film: &Film) -> Vec<(String, u64)> {
+fn captions(clip: &mut Clip, reel: &Reel) -> Vec<(String, u64)> {
     // A frame is an SVG image, in which the caption's text follows the last group.
     let first_line = |frame: &str| {
         let (_, caption) = frame.rsplit_once("</g>").expect("a picture");
@@ -48,7 +48,7 @@ fn captions(clip: &mut Clip, film: &Film) -> Vec<(String, u64)> {
         line.rsplit('>').next().unwrap_or_default().to_owned()
     };
     let mut captions: Vec<(String, u64)> = Vec::new();
-    for (frame, ms) in frames(clip, film).iter().zip(film.delays_ms()) {
+    for (frame, ms) in frames(clip, reel).iter().zip(reel.delays_ms()) {
         match (captions.last_mut(), first_line(frame)) {
             (Some((shown, total_ms)), line) if *shown == line => *total_ms += ms,
             (_, line) => captions.push((line, ms)),
@@ -62,8 +62,8 @@ fn a_caption_stays_long_enough_to_be_read() {
     let mut session = with_example("split-vote", Lang::En);
     let example = session.scene().example.clone().expect("an open example").example;
     let mut clip = Clip::of_session(&mut session, Lang::En);
-    let film = default_film(&mut clip);
-    let captions = captions(&mut clip, &film);
+    let reel = default_film(&mut clip);
+    let captions = captions(&mut clip, &reel);
     for stop in &example.stops {
         let shown = captions.iter().find(|(line, _)| stop.text.starts_with(line));
         let (_, ms) = shown.expect("every stop's caption is shown");
@@ -75,8 +75,8 @@ fn a_caption_stays_long_enough_to_be_read() {
 #[test]
 fn an_examples_caption_is_replaced_at_the_next_event() {
     let mut clip = Clip::of_session(&mut with_example("split-vote", Lang::En), Lang::En);
-    let film = default_film(&mut clip);
-    let lines: Vec<String> = captions(&mut clip, &film).into_iter().map(|(line, _)| line).collect();
+    let reel = default_film(&mut clip);
+    let lines: Vec<String> = captions(&mut clip, &reel).into_iter().map(|(line, _)| line).collect();
     assert_eq!(lines[0], "A winner or a split vote?");
     let split_vote = lines
         .iter()

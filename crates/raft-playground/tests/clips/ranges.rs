@@ -25,8 +25,8 @@ fn the_default_is_the_last_action_and_its_consequences_even_if_they_are_still_to
         description.contains("S1 crashed") && description.contains("term 2") && !description.contains("x=1"),
         "{description}"
     );
-    let film = default_film(&mut clip);
-    assert!(frames(&mut clip, &film).len() > 20);
+    let reel = default_film(&mut clip);
+    assert!(frames(&mut clip, &reel).len() > 20);
     assert!(session.scene() == before, "making a clip leaves the cluster alone");
 }
 
@@ -119,13 +119,13 @@ fn a_range_that_is_too_long_is_refused_with_the_limit() {
     let mut clip = Clip::of_session(&mut session, Lang::En);
     let range = 0..=8_500_000;
     let strip_error = clip.strip(&range, &Look::default()).expect_err("a refusal");
-    assert!(clip.film(&(0..=u64::MAX), &Look::default()).is_err());
+    assert!(clip.reel(&(0..=u64::MAX), &Look::default()).is_err());
 
     let captions = "+10 ms: say: Each of these captions takes a few seconds to read.\n".repeat(60);
     let example = played(&format!("title: Long\n{captions}")).example.into();
     session.update(Action::OpenExample { example, stop: 0 });
-    let film = Clip::of_session(&mut session, Lang::En).film(&(0..=600_000), &Look::default());
-    let film_error = film.err().expect("a refusal");
+    let reel = Clip::of_session(&mut session, Lang::En).reel(&(0..=600_000), &Look::default());
+    let film_error = reel.err().expect("a refusal");
     for lang in [Lang::En, Lang::Zh] {
         assert!(film_error.text(lang).contains(&SECONDS_MAX.to_string()));
         assert!(strip_error.text(lang).contains(&STILLS_MAX.to_string()));
@@ -164,6 +164,6 @@ fn a_trace_shows_what_led_to_its_violation() {
         description.contains("S3 restarted") && description.ends_with("S3 voted twice in term 1."),
         "{description}"
     );
-    let film = default_film(&mut clip);
-    assert!(frames(&mut clip, &film).len() > 20);
+    let reel = default_film(&mut clip);
+    assert!(frames(&mut clip, &reel).len() > 20);
 }

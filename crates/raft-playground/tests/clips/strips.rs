@@ -59,9 +59,9 @@ fn a_strip_uses_the_labels_of_its_captions() {
 #[test]
 fn what_a_user_has_typed_stays_text() {
     let mut clip = Clip::of_session(&mut session_after([(500, write("x", "<b>&"))]), Lang::En);
-    let film = default_film(&mut clip);
+    let reel = default_film(&mut clip);
     let strip = clip.strip(&clip.default_range(), &Look::default());
-    let pictures = frames(&mut clip, &film).concat() + &strip.expect("a strip").to_string();
+    let pictures = frames(&mut clip, &reel).concat() + &strip.expect("a strip").to_string();
     assert!(pictures.contains("&lt;b&gt;&amp;"));
     assert!(!pictures.contains("<b>"));
 }

@@ -1,4 +1,4 @@
-//! Holds a story's lines against the scenes that are shown under them.
+//! Holds a passage's lines against the scenes that are shown under them.
 
 use playground_text::{Arg, Lang, Text};
 use raft_playground::model::example::Stop;

@@ -2,7 +2,7 @@
 //! prints each step's lines and the timings.
 
 mod lines;
-mod stories;
+mod passages;
 mod viewer;
 
 use std::collections::HashSet;

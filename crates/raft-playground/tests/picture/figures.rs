@@ -495,8 +495,8 @@ fn a_clip_runs_from_the_first_action_to_the_last_caption() {
     let mut clip = Clip::of_story(&mut session, Lang::En);
     assert_eq!(clip.default_range(), example.start_us..=example.stops[0].us);
 
-    let film = clip.film(&clip.default_range(), &Look::default()).unwrap();
-    let first_lines: Vec<String> = (0..2).flat_map(|nth| texts(&clip.frame(&film, nth).unwrap())).collect();
+    let reel = clip.reel(&clip.default_range(), &Look::default()).unwrap();
+    let first_lines: Vec<String> = (0..2).flat_map(|nth| texts(&clip.frame(&reel, nth).unwrap())).collect();
     assert!(
         first_lines.iter().any(|text| text.contains("network splits")),
         "{first_lines:?}"

@@ -97,7 +97,7 @@ pub(super) struct ScriptRunner {
     /// The election that `leader:` asks for, until it is over.
     pub(super) opening: Option<RunningOpening>,
     /// When the opening ended. The script's `at` times count from here.
-    pub(super) story_start: Option<Instant>,
+    pub(super) plot_start: Option<Instant>,
     last_opening_event: Option<EventId>,
     /// The servers that have no zone but need one. Each causes one warning, when it joins the cluster.
     servers_without_zone: Vec<NodeId>,
@@ -147,7 +147,7 @@ impl ScriptRunner {
     pub(super) fn new(scenario: &Scenario, keeps_events: bool) -> ScriptRunner {
         let mut runner = ScriptRunner {
             opening: scenario.opening.clone().map(RunningOpening::new),
-            story_start: None,
+            plot_start: None,
             last_opening_event: None,
             servers_without_zone: scenario.unplaced.clone(),
             named_server_count: scenario.presentation.names.given().len() as u64,
@@ -213,7 +213,7 @@ impl ScriptRunner {
     /// Starts the script's clock and lets the other servers time out again. Does nothing unless the opening is running.
     pub(super) fn end_opening(&mut self) {
         if let Some(opening) = self.opening.take() {
-            self.story_start = Some(self.world.now());
+            self.plot_start = Some(self.world.now());
             self.last_opening_event = Some(EventId(self.world.events()));
             self.set_manual_timeouts(opening.plan.timeouts_after(&self.recording.config, &self.world));
         }

@@ -68,7 +68,7 @@ impl ScriptRunner {
         match &block.when {
             When::At(at) | When::AtStep(at, _) => {
                 // If there was an opening, times count from its end.
-                let at = self.story_start.map_or(*at, |start| start.after_us(at.0));
+                let at = self.plot_start.map_or(*at, |start| start.after_us(at.0));
                 if at < now {
                     self.fail(block.line, &block.text, FailureKind::TimePassed, &[]);
                 }

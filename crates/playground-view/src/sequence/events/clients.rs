@@ -54,7 +54,7 @@ impl Listener {
                 client,
                 turned_away_by: None,
                 ..
-            } if self.recorder.is_story() && timeline.is_own(client) => {
+            } if self.recorder.has_plot() && timeline.is_own(client) => {
                 let badge = Badge::Routine(words::times_out(), Layers::TIMEOUTS);
                 self.recorder.change_client(client.0, badge);
             }

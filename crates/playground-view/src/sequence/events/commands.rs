@@ -67,7 +67,7 @@ impl Listener {
             Some(server) => {
                 let link = (Actor::Operator, Actor::Server(server.id().0));
                 self.recorder.hand_over(link, messages::command(request));
-                if self.recorder.is_story() {
+                if self.recorder.has_plot() {
                     self.observe_append(world, server);
                 }
             }

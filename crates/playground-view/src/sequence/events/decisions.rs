@@ -5,7 +5,7 @@
 //!
 //! A *fact* is a badge that is drawn only if its layer is on. A *routine* badge is also hidden when repeated elections
 //! are folded, and a *fault* marks damage, such as deleted entries. A server's *standing* is its role and term. A
-//! *story* is a diagram with captions or notes, which gets minor badges too.
+//! diagram with captions or notes has a *plot*, and gets minor badges too.
 
 use playground_model::sequence::Badge;
 use playground_model::{Layer, Layers, Role};
@@ -26,7 +26,7 @@ impl Listener {
             // Elections and changes of role
             Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | Reason::PreVoteBegan { .. } => {
                 // A pre-candidate got this badge when its pre-vote began.
-                if self.recorder.is_story() && self.recorded_role(id) != Some(Role::PreCandidate) {
+                if self.recorder.has_plot() && self.recorded_role(id) != Some(Role::PreCandidate) {
                     self.add_badge(id, Badge::Routine(words::timer_runs_out(), Layers::TIMEOUTS));
                 }
                 self.update_standing(server, None);
@@ -46,7 +46,7 @@ impl Listener {
             }
             Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } => {
                 self.refusals.insert((id, to.0), messages::denial(by));
-                if self.recorder.is_story() && has_just_reset_timer(world, server) {
+                if self.recorder.has_plot() && has_just_reset_timer(world, server) {
                     self.add_badge(id, Badge::Routine(words::resets_timer(), Layer::Countdowns.into()));
                 }
             }

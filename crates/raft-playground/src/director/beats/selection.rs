@@ -30,7 +30,7 @@ fn lines_max(weight: Weight) -> usize {
     }
 }
 
-/// At most `count_max` groups that tell the story up to `stop`, in order.
+/// At most `count_max` groups that tell the passage up to `stop`, in order.
 pub(super) fn main_groups<'a>(
     footage: &'a Footage,
     awaited_steps: &[u64],
@@ -59,7 +59,7 @@ pub(super) fn main_groups<'a>(
             )
         })
         .collect();
-    // Among equals, a new kind goes before a second of the same kind, and the end of the story before its beginning.
+    // Among equals, a new kind goes before a second of the same kind, and the end of the passage before its beginning.
     ranking.sort_unstable_by_key(|&(weight, likes, nth)| (Reverse(weight), likes, Reverse(nth)));
 
     let mut chosen: Vec<usize> = Vec::new();

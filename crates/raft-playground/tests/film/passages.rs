@@ -1,4 +1,4 @@
-//! Which lines a story has, and where it begins.
+//! Which lines a passage has, and where it begins.
 
 use std::rc::Rc;
 

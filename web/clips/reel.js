@@ -1,6 +1,6 @@
-// A script's whole story as SVG frames, and the stamp that says which frames a file was drawn from.
+// A whole script as SVG frames, and the stamp that says which frames a file was drawn from.
 
-export class Film {
+export class Reel {
   /** @param {import("../element/web.js").Clip} clip */
   constructor(clip) {
     const [width, height, delays] = clip.plan({});

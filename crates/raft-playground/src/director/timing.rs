@@ -1,4 +1,4 @@
-//! Times a story: what a line is about plays slowly, and what has no line passes quickly.
+//! Times a passage: what a line is about plays slowly, and what has no line passes quickly.
 
 use std::ops::Range;
 
@@ -13,10 +13,10 @@ use super::cue::Footage;
 use super::film::Film;
 use super::pace::{Demand, Pace};
 
-/// The longest that a story may take, unless the author's own lines need more.
-const STORY_US_MAX: u64 = 25_000_000;
+/// The longest that a passage may take, unless the author's own lines need more.
+const PASSAGE_US_MAX: u64 = 25_000_000;
 /// The longest that the motion under a line may take, and the motion between two lines, in seconds. Each row is tried
-/// in turn, until the story is short enough.
+/// in turn, until the passage is short enough.
 const MOTION_SECONDS_MAX: [(f64, f64); 4] = [(3.5, 2.8), (3.0, 1.8), (2.0, 1.1), (1.2, 0.6)];
 
 /// The motion before the first line gets this share of the time between two lines.
@@ -49,8 +49,8 @@ pub(crate) fn tell(footage: &Footage, beats: &[Beat], stop: Moment, layers: Laye
             to_us,
             &limits(from_us..to_us, &watched, seconds_max),
         );
-        film = Film::of_story(pace, beats, &poses, stop, locale);
-        if film.real_us() <= STORY_US_MAX {
+        film = Film::of_passage(pace, beats, &poses, stop, locale);
+        if film.real_us() <= PASSAGE_US_MAX {
             return film;
         }
     }

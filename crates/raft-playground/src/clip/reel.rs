@@ -1,4 +1,4 @@
-//! The frames of a clip. The picture holds still for each caption, and the director tells the story between two
+//! The frames of a clip. The picture holds still for each caption, and the director plans the passage between two
 //! captions as it does on the page.
 //!
 //! Frames in which something moves are equally long, so the cluster time between them sets the speed.
@@ -14,8 +14,8 @@ use raft_core::Instant;
 
 use super::shots::Shot;
 use super::{Clip, Look, Range};
-use crate::director::beats::{Beat, of_story};
-use crate::director::{self, Footage, Position, reading_us, tell};
+use crate::director::beats::{Beat, of_passage};
+use crate::director::{Film, Footage, Position, reading_us, tell};
 use crate::session::Moment;
 
 /// The maximum length of a clip.
@@ -29,7 +29,7 @@ const HOLD_MS: u64 = 500;
 const REST_MS: u64 = 2_500;
 
 /// The plan of an animation: which moment each frame shows, and for how long. It holds no pictures.
-pub struct Film {
+pub struct Reel {
     pub(super) look: Look,
     pub(super) layout: FrameLayout,
     pub(super) shots: Vec<Shot>,
@@ -46,7 +46,7 @@ pub(super) struct Frame {
     delay_ms: u64,
 }
 
-impl Film {
+impl Reel {
     /// The width and height in pixels.
     pub fn size(&self) -> (f64, f64) {
         self.layout.pixels()
@@ -60,7 +60,7 @@ impl Film {
 
 impl Clip {
     /// Plans the frames of a clip.
-    pub fn film(&mut self, range: &Range, look: &Look) -> Result<Film, Text> {
+    pub fn reel(&mut self, range: &Range, look: &Look) -> Result<Reel, Text> {
         // The survey only serves to reject a range that is empty, too far ahead or too busy.
         self.survey(range)?;
         let shots = self.held_shots(range, look.layers);
@@ -68,12 +68,12 @@ impl Clip {
         for (nth, shot) in shots.iter().enumerate() {
             let next = shots.get(nth + 1);
             let is_end = next.is_none() && shot.is_stop && shot.at_us == *range.end();
-            let story = if is_end {
+            let film = if is_end {
                 None
             } else {
-                Some(self.story_between(shot, next, *range.end(), look))
+                Some(self.film_between(shot, next, *range.end(), look))
             };
-            let moving = story.map(|story| sample(&story, nth)).unwrap_or_default();
+            let moving = film.map(|film| sample(&film, nth)).unwrap_or_default();
             frames.push(Frame {
                 position: shot.pose,
                 shot: nth,
@@ -91,7 +91,7 @@ impl Clip {
         if seconds > SECONDS_MAX {
             return Err(words::too_long(seconds, SECONDS_MAX));
         }
-        Ok(Film {
+        Ok(Reel {
             layout: self.frame_layout(&shots, &frames, *range.end(), look),
             look: look.clone(),
             shots,
@@ -100,7 +100,7 @@ impl Clip {
     }
 
     /// The way from a shot to the next one, or else to the time `end_us`.
-    fn story_between(&mut self, shot: &Shot, next: Option<&Shot>, end_us: u64, look: &Look) -> director::Film {
+    fn film_between(&mut self, shot: &Shot, next: Option<&Shot>, end_us: u64, look: &Look) -> Film {
         let to = next.map_or(Position::at(end_us), |next| next.pose);
         self.player.go_to_position(shot.pose);
         let footage = self.player.look_ahead(to.us);
@@ -112,7 +112,7 @@ impl Clip {
             None => footage.moment_at(to.us),
         };
 
-        // A table shows no messages, so the story does not wait for them.
+        // A table shows no messages, so the film does not wait for them.
         let layers = match look.arrangement {
             Arrangement::LogsOnly => look.layers.without_messages(),
             _ => look.layers,
@@ -124,7 +124,7 @@ impl Clip {
             let mut stops = self.example.iter().flat_map(|example| example.stops.iter().enumerate());
             let is_ahead = |&(nth, ahead): &(usize, &Stop)| Some(nth) > shot.example_stop && ahead.moment() >= stop;
             let outline = stops.find(is_ahead).map_or(&no_outline, |(_, ahead)| &ahead.outline);
-            of_story(&footage, outline, stop, layers, self.locale)
+            of_passage(&footage, outline, stop, layers, self.locale)
         };
         if !look.has_captions {
             for beat in &mut beats {
@@ -168,15 +168,15 @@ impl Clip {
     }
 }
 
-/// The frames of a story that follows the shot with this index. While nothing changes, one frame lasts longer.
-fn sample(story: &director::Film, shot: usize) -> Vec<Frame> {
+/// The frames of a film that follows the shot with this index. While nothing changes, one frame lasts longer.
+fn sample(film: &Film, shot: usize) -> Vec<Frame> {
     let mut frames: Vec<Frame> = Vec::new();
     let frame_us = FRAME_MS * 1_000;
-    for nth in 0..=story.real_us().div_ceil(frame_us) {
-        // The last frame shows the end of the story with its last line, before that line turns gray.
+    for nth in 0..=film.real_us().div_ceil(frame_us) {
+        // The last frame shows the end of the film with its last line, before that line turns gray.
         let real_us = nth * frame_us;
-        let position = story.position(real_us);
-        let subtitle = story.subtitle(real_us.min(story.real_us().saturating_sub(1)));
+        let position = film.position(real_us);
+        let subtitle = film.subtitle(real_us.min(film.real_us().saturating_sub(1)));
         match frames.last_mut() {
             Some(last) if (last.position, &last.subtitle) == (position, &subtitle) => last.delay_ms += FRAME_MS,
             _ => frames.push(Frame {
