@@ -12,6 +12,12 @@ import { Decoration, EditorView } from "@codemirror/view";
 const setPlayedLine = StateEffect.define();
 const PLAYED = Decoration.line({ class: "played", attributes: { "aria-current": "step" } });
 
+/** Whether the user has moved the cursor since the text was loaded, if only to where it was. */
+const hasMovedCursor = StateField.define({
+  create: () => false,
+  update: (hasMoved, transaction) => transaction.isUserEvent("select") || (hasMoved && !transaction.docChanged),
+});
+
 export const playedLine = StateField.define({
   create: () => Decoration.none,
   update(marks, { effects, changes, newDoc }) {
@@ -19,7 +25,7 @@ export const playedLine = StateField.define({
     if (line === undefined) return marks.map(changes);
     return line >= 1 && line <= newDoc.lines ? Decoration.set(PLAYED.range(newDoc.line(line).from)) : Decoration.none;
   },
-  provide: (field) => EditorView.decorations.from(field),
+  provide: (field) => [EditorView.decorations.from(field), hasMovedCursor],
 });
 
 /**
@@ -28,7 +34,7 @@ export const playedLine = StateField.define({
  */
 export function markPlayedLine(view, line) {
   // Follow playback, but never scroll away from where the user is typing.
-  const isUntouched = view.state.selection.main.head === 0;
+  const isUntouched = view.state.selection.main.head === 0 && !view.state.field(hasMovedCursor);
   const follows = (!view.hasFocus || isUntouched) && line >= 1 && line <= view.state.doc.lines;
   const scroll = follows ? [EditorView.scrollIntoView(view.state.doc.line(line).from, { yMargin: 60 })] : [];
   view.dispatch({ effects: [setPlayedLine.of(line), ...scroll] });
