@@ -7,9 +7,10 @@
 import { originOf } from "../element/link-parser.js";
 import { METHODS } from "../element/methods.js";
 
-// The playground shrinks to fit a shorter frame, down to this share of its preferred height. Below that, the frame
-// scrolls.
+// The playground shrinks to fit a shorter frame, down to this share of its preferred height or to
+// `ENOUGH_PX`, whichever is less. Below that, the frame scrolls.
 const HEIGHT_SHARE_MIN = 0.68;
+const ENOUGH_PX = 560;
 
 const element = /** @type {import("../element/element.js").RaftPlayground} */ (
   document.createElement("raft-playground")
@@ -56,7 +57,8 @@ function keepReportingHeight() {
 function fitIntoFrame() {
   element.style.height = "";
   const preferred = Math.ceil(element.getBoundingClientRect().height);
-  if (innerHeight < preferred && innerHeight >= HEIGHT_SHARE_MIN * preferred) element.style.height = `${innerHeight}px`;
+  const least = Math.min(HEIGHT_SHARE_MIN * preferred, ENOUGH_PX);
+  if (innerHeight < preferred && innerHeight >= least) element.style.height = `${innerHeight}px`;
   return preferred;
 }
 

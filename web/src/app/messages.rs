@@ -134,7 +134,11 @@ impl App {
             Msg::Resized => {
                 let Some(root) = self.root.element() else { return false };
                 let (old_width, _) = self.appearance.sequence_size;
+                let had_room_for_two = self.appearance.fits_two_pictures;
                 let has_new_layout = self.appearance.measure(&root, &self.drawing.scene);
+                if self.appearance.fits_two_pictures != had_room_for_two {
+                    self.refresh(ctx, Pace::Whole);
+                }
                 // A narrower diagram wraps its labels, and so needs more height.
                 if (self.appearance.sequence_size.0 - old_width).abs() >= 1.0 {
                     self.fit_sequence(&root);

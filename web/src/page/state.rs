@@ -46,6 +46,8 @@ pub(crate) struct Appearance {
     pub(crate) is_lecture: bool,
     /// The layout that fits the playground's size.
     pub(crate) frame: Frame,
+    /// Whether the ring and the log table can be shown together.
+    pub(crate) fits_two_pictures: bool,
     /// The ring's area, in pixels.
     pub(crate) ring_size: (f64, f64),
     pub(crate) sequence_size: (f64, f64),
@@ -75,6 +77,7 @@ impl Appearance {
             is_readonly: options.readonly,
             is_lecture: false,
             frame,
+            fits_two_pictures: !options.full_page || frame.fits_two_pictures(),
             ring_size: Still::SIZE,
             sequence_size: (Still::SIZE.0, 0.0),
             stage_width: Still::SIZE.0,
@@ -167,10 +170,8 @@ impl Appearance {
     fn scripted_picture(&self, scene: &Scene) -> PictureKind {
         match scene.example.as_ref().and_then(OpenExample::look) {
             Some(look) if look.picture != PictureKind::Sequence => look.picture,
-            // A phone shows one of the two. The script asks for the table because the ring is not enough.
-            _ if self.is_full_page && !self.frame.fits_two_pictures() && needs_ring_and_logs(scene) => {
-                PictureKind::Logs
-            }
+            // A phone or a low frame shows one of the two. The script asks for the table, so the ring is not enough.
+            _ if !self.fits_two_pictures && needs_ring_and_logs(scene) => PictureKind::Logs,
             _ => scene.presentation().show.unwrap_or(PartSet::RING).main_picture(),
         }
     }
@@ -197,6 +198,11 @@ impl Appearance {
             self.is_lecture = false;
         }
         self.frame = frame::measure(root, scene, self.is_lecture);
+        self.fits_two_pictures = if self.is_full_page {
+            self.frame.fits_two_pictures()
+        } else {
+            !Frame::squeezes_ring(dom::layout_size(root).1, scene.table_rows())
+        };
         self.ring_size = frame::ring_size(root, self.is_lecture).unwrap_or(self.ring_size);
         self.sequence_size = frame::sequence_size(root).unwrap_or(self.sequence_size);
         self.stage_width = frame::stage_width(root).unwrap_or(self.stage_width);

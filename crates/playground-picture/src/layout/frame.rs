@@ -12,6 +12,10 @@ const HEIGHT_WITH_SHORT_TAB: f64 = 435.0;
 const AUDIENCE_LOG_ROW: f64 = 30.0;
 const AUDIENCE_HEIGHT: f64 = 440.0;
 
+/// The height that a figure needs for both a ring and a table, and a height that is enough for any.
+const FIGURE_HEIGHT_PER_ROW: f64 = 95.0;
+const TALL_FIGURE_HEIGHT: f64 = 700.0;
+
 /// The least width for a guide beside the ring: usually, and in an area that is lower than `PHONE_HEIGHT`.
 const WIDE_WIDTH: f64 = 600.0;
 const PHONE_WIDE_WIDTH: f64 = 560.0;
@@ -85,6 +89,11 @@ impl Frame {
     pub fn fits_two_pictures(self) -> bool {
         let is_flat = self.is_wide && self.has_small_guide;
         !self.is_phone && !is_flat
+    }
+
+    /// Whether a figure of this height has been squeezed so far that a table would leave only a tiny ring.
+    pub fn squeezes_ring(height: f64, table_rows: usize) -> bool {
+        height < f64::min(FIGURE_HEIGHT_PER_ROW * table_rows as f64, TALL_FIGURE_HEIGHT)
     }
 
     /// Whether there is room only for the main tabs.
