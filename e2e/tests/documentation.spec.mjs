@@ -131,7 +131,7 @@ test("a click in a log table crashes the server, and one button returns to the s
   await expect.poll(() => figure.snapshot()).toMatchObject({ example: { step: 2 }, playing: false });
 });
 
-test("a subtitle replaces the caption while a step plays again, and Next ends the step", async ({ page }) => {
+test("a subtitle replaces the caption while a step plays again, and Skip ends the step", async ({ page }) => {
   const figure = await openLiveFigure(
     page,
     '<raft-playground src="figure.raft" step="2" speed="1000"></raft-playground>',
@@ -139,7 +139,7 @@ test("a subtitle replaces the caption while a step plays again, and Next ends th
   await figure.button(t("examples.replay_step")).click();
   await expect(figure.host.locator(".subtitle")).toContainText("infra");
   await expect(figure.host.locator(".caption .now")).toBeHidden();
-  await figure.button(t("examples.next")).click();
+  await figure.button(t("examples.skip")).click();
   await expect(figure.host.locator(".caption .now")).toContainText("raises the majority");
 
   // With reduced motion, one press is enough.

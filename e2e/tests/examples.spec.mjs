@@ -97,11 +97,11 @@ isolated("a link to a moment between captions keeps the step and the time", asyn
 
   await page.goto("about:blank");
   const other = await Playground.open(page, link);
-  await expect(guide(other)).toContainText("which entry will stay");
+  await expect(guide(other)).toContainText("The network heals.");
   await expect.poll(async () => (await other.snapshot()).traceHash).toBe(traceHash);
 
   await other.hurry();
-  await guideButton(other, t("examples.show_answer")).click();
+  await guideButton(other, t("examples.next")).click();
   await expect(guide(other)).toContainText("its client has to retry.");
 });
 
@@ -134,7 +134,9 @@ test("a rule example shows a violation with the rule off and none with it on", a
   await expect(guide(playground)).toBeVisible();
 
   // The last step compares the outcomes without and with the rule.
-  await guideButton(playground, t("examples.step_of", /\d+/, /\d+/))
+  await guide(playground)
+    .locator(".progress")
+    .getByRole("button", { name: t("examples.step_of", /\d+/, /\d+/) })
     .last()
     .click();
   await expect(playground.host.locator(".verdict")).toHaveClass(/violated/);

@@ -33,14 +33,14 @@ const CONTROL_COMMANDS = {
   seek: ({ playground }, time) => playground?.change("at", time),
   speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
   highlight: ({ playground }, targets) => playground?.change("highlight", targets),
-  until: (instance, goal) => waitForGoal(instance, goal),
+  until: (instance, goal) => playUntil(instance, goal, chains.get(instance)?.signal),
   "skip-to"(instance, goal) {
     ask(instance, "skip-to", goal);
     instance.element.pause();
   },
   do(instance, instruction) {
     ask(instance, "do", instruction);
-    instance.element.play();
+    instance.playground?.resume();
   },
   reset({ element, opener }) {
     element.reset();
@@ -55,8 +55,8 @@ const CONTROL_COMMANDS = {
 };
 
 /**
- * Per playground: the controller that aborts the running commands, and whether one of them is waiting for a goal.
- * @type {WeakMap<Lifecycle, { controller: AbortController, isWaiting: boolean }>}
+ * Per playground: the controller that aborts the running commands.
+ * @type {WeakMap<Lifecycle, AbortController>}
  */
 const chains = new WeakMap();
 
@@ -88,7 +88,7 @@ export async function runCommands(instance, commandLine) {
       if (!isHidden && opensPassage(commands.slice(nth))) {
         // Nothing is awaited, so the program gets the goal before it has drawn the instructions' result.
         ask(instance, "do-and-play", value);
-        instance.element.play();
+        instance.playground?.resume();
       } else if (name in CONTROL_COMMANDS) {
         result = CONTROL_COMMANDS[name](instance, value);
         if (!isHidden) {
@@ -101,7 +101,7 @@ export async function runCommands(instance, commandLine) {
       } else {
         await CLUSTER_COMMANDS[name](instance.element, value);
         // Let the reader see the effect.
-        instance.element.play();
+        instance.playground?.resume();
       }
     } catch (reason) {
       showFailure(instance, command, reason);
@@ -139,10 +139,10 @@ function parseCommand(command) {
 function startChain(instance) {
   const previous = chains.get(instance);
   const controller = new AbortController();
-  chains.set(instance, { controller, isWaiting: false });
-  previous?.controller.abort();
-  // Cancel the goal of an unfinished `--until`. If a trace has been opened since, that goal is already gone.
-  if (previous?.isWaiting && !instance.opener.hasTrace) ask(instance, "forget", "");
+  chains.set(instance, controller);
+  previous?.abort();
+  // This cancels the goal of an unfinished `--until`, and ends any waiting for the reader. A trace has neither.
+  if (!instance.opener.hasTrace) ask(instance, "forget", "");
   return controller.signal;
 }
 
@@ -154,19 +154,6 @@ async function waitUntilOpened(opener) {
   const outcome = await opener.resetOutcome;
   if (outcome === "abandoned") throw new DOMException("The cluster was replaced.", "AbortError");
   return outcome === "opened";
-}
-
-/**
- * Plays until the goal is met. If the wait is aborted, `isWaiting` stays set, so that the next chain cancels the goal.
- * @param {Lifecycle} instance
- * @param {string} goal
- */
-async function waitForGoal(instance, goal) {
-  const chain = chains.get(instance);
-  if (!chain) return;
-  chain.isWaiting = true;
-  await playUntil(instance, goal, chain.controller.signal);
-  chain.isWaiting = false;
 }
 
 /**

@@ -25,7 +25,7 @@ export class BadPhrase extends Error {}
  * Plays until a goal is met, and pauses at exactly that moment.
  * @param {Lifecycle} instance
  * @param {string} goal
- * @param {AbortSignal} signal Ends the wait.
+ * @param {AbortSignal} [signal] Ends the wait.
  */
 export async function playUntil(instance, goal, signal) {
   ask(instance, "until", goal);
@@ -34,15 +34,15 @@ export async function playUntil(instance, goal, signal) {
   const cleanup = new AbortController();
   try {
     await new Promise((resolve, reject) => {
-      signal.throwIfAborted();
-      signal.addEventListener("abort", () => reject(signal.reason), { signal: cleanup.signal });
+      signal?.throwIfAborted();
+      signal?.addEventListener("abort", () => reject(signal.reason), { signal: cleanup.signal });
       const onChange = (/** @type {Event} */ event) => {
         const { kind } = /** @type {CustomEvent} */ (event).detail;
         if (kind === "reached") resolve(true);
         if (kind === "interrupted") reject(new DOMException("The cluster was changed.", "AbortError"));
       };
       instance.element.addEventListener("raft-change", onChange, { signal: cleanup.signal });
-      instance.element.play();
+      instance.playground?.resume();
     });
   } finally {
     cleanup.abort();

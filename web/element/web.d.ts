@@ -97,6 +97,7 @@ export class Playground {
   /** Frees everything but the mount point. */
   stop(): void;
   play(): void;
+  resume(): void;
   pause(): void;
   step(): void;
   /** The group of each server, or -1 for an isolated server. */

@@ -54,8 +54,16 @@ pub enum Action {
     ToggleConstantSpeed,
     /// Plays the way to the current stop again.
     ReplayToStop,
-    /// Plays the rest of the way to the next stop at once, if the example is on its way there.
+    /// Plays the rest of the way to the next stop at once, if playback is on its way there.
     SkipToStop,
+    /// Goes on to the next line, or from the last one to the caption. Without steppable lines, this is `NextStop`.
+    NextLine,
+    /// Goes back by a line, or else to the previous caption. From then on, playback waits after each line.
+    PreviousLine,
+    /// Goes to the end of the current step's line with this index, and waits there.
+    GoToLine(usize),
+    /// Like `Play`, but a film that waits for the reader after each line keeps doing so.
+    Resume,
     Crash {
         server: u64,
     },
@@ -325,6 +333,10 @@ impl Action {
             | Action::NextStop
             | Action::ReplayToStop
             | Action::SkipToStop
+            | Action::NextLine
+            | Action::PreviousLine
+            | Action::GoToLine(_)
+            | Action::Resume
             | Action::GoToStop(_)
             | Action::Reply(ExerciseInput::Choose(_) | ExerciseInput::Predict(_))
             | Action::Forward

@@ -18,6 +18,8 @@ pub struct Cast {
     /// The indexes that hold a no-op at one time or on one server, and something else at another. A ring that hides
     /// no-ops keeps these columns, so that no entry seems to vanish or to conflict with nothing.
     pub mixed_indexes: Vec<u64>,
+    /// The label of the write that the example is about, which keeps its column in the trays.
+    pub subject: Option<String>,
     /// Whether a caption names or points at an index.
     pub names_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.

@@ -219,6 +219,8 @@ pub struct Narration {
     pub from_step: u64,
     pub step: u64,
     pub us: u64,
+    /// The servers that the `when` above the line has waited for, if it names several.
+    pub servers: Vec<u64>,
     pub text: Rc<str>,
 }
 
@@ -266,11 +268,9 @@ pub struct OpenExample {
     pub address: Rc<str>,
     /// The index of the question that led the user here, while its answer is shown above the caption.
     pub answer: Option<usize>,
-    /// The step's lines so far, without the subtitle.
-    pub lines: Vec<Text>,
     /// How many stops have been reached.
     pub reached: usize,
-    /// Whether the example is playing toward its next stop.
+    /// Whether the example is on its way to its next stop, even if the reader has paused there.
     pub is_running: bool,
     /// Whether the user has changed the cluster, so that it no longer follows the example.
     pub has_left: bool,
@@ -294,7 +294,6 @@ impl OpenExample {
             symbols_seen: example.cast.symbols.len(),
             example,
             answer: None,
-            lines: Vec::new(),
             reached: stop.map_or(0, |stop| stop + 1),
             is_running: stop.is_none(),
             has_left: false,
@@ -350,6 +349,13 @@ impl OpenExample {
         (self.reached + usize::from(is_on_the_way))
             .min(self.stop_count())
             .max(1)
+    }
+
+    /// The number of the last caption before the reader's place, or 0 if there is none.
+    pub fn previous_number(&self) -> usize {
+        let is_between = !self.is_tour() && !self.is_at_stop && self.reached < self.example.stops.len();
+        self.reached
+            .saturating_sub(usize::from(!self.is_running && !is_between))
     }
 
     /// The stop whose caption is shown.

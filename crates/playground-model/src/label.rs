@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use playground_text::{Arg, Text, messages, story, trace};
-use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload};
+use playground_text::{Arg, Text, messages, picture, story, trace};
+use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload, ReadMode};
 use raft_sim::{Command, Operation, kv};
 
 pub const NO_OP_LABEL: &str = "—";
@@ -59,6 +59,15 @@ pub fn operation(operation: &Operation) -> Rc<str> {
     match operation {
         Operation::Write(written) => write(written),
         Operation::Read { key, .. } => (&**key).into(),
+    }
+}
+
+/// A read's label on the ring, which says how it is read.
+pub fn read(key: &str, mode: ReadMode) -> Text {
+    match mode {
+        ReadMode::Local => picture::read_locally(key),
+        ReadMode::Lease => picture::read_by_lease(key),
+        ReadMode::ReadIndex => picture::read(key),
     }
 }
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_text::Text;
+use raft_core::ReadMode;
 
 use super::Layer;
 use super::{Actor, AnswerView, EntryView};
@@ -46,8 +47,10 @@ pub enum Cargo {
     Refusal(Text),
     /// A client's write, as in `x=3`.
     Write(Rc<str>),
-    /// The key that a client reads.
-    Read(Rc<str>),
+    /// The key that a client reads, and how.
+    Read(Rc<str>, ReadMode),
+    /// A heartbeat by which a leader confirms its leadership for a read, or the reply to one.
+    LeadershipCheck,
     Answer(AnswerView),
 }
 
@@ -66,9 +69,9 @@ impl MessageView {
         matches!(self.ends(), (Actor::Server(_), Actor::Server(_)))
     }
 
-    /// Whether the message is a heartbeat, or a reply that tells the leader nothing new.
+    /// Whether the message is an ordinary heartbeat, or a reply that tells the leader nothing new.
     pub fn is_routine(&self) -> bool {
-        self.kind == MessageKind::Heartbeat || self.cargo == Cargo::NoNews
+        (self.kind == MessageKind::Heartbeat && self.cargo != Cargo::LeadershipCheck) || self.cargo == Cargo::NoNews
     }
 
     /// When the message arrives or, if it will be lost, when it gets halfway.

@@ -24,8 +24,8 @@ use super::table::StepBack;
 use super::trace::TraceHandle;
 use super::zones::ZoneView;
 use super::{
-    Activity, Cast, ClientView, Focus, Lane, Layers, LinkView, LogRow, Mark, MessageView, Presentation, Property,
-    Selection, ServerView, SometimesProperty, Story, Subtitle, Symbol, Target,
+    Activity, Cast, ClientView, Focus, Lane, Layers, Lines, LinkView, LogRow, Mark, MessageView, Presentation,
+    Property, Selection, ServerView, SometimesProperty, Staging, Story, Subtitle, Symbol, Target,
 };
 
 pub use equality::are_equal;
@@ -92,6 +92,8 @@ pub struct Scene {
     pub playing: bool,
     /// What playback is showing, in one line.
     pub subtitle: Option<Subtitle>,
+    pub lines: Option<Lines>,
+    pub staging: Staging,
     /// Real time per cluster time, in thousandths. If playback is paced, this scales the whole film.
     pub slowdown_milli: u64,
     /// Whether the speed depends on what there is to see, rather than being constant.

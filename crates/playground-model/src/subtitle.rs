@@ -15,6 +15,33 @@ pub struct Subtitle {
     pub focus: Option<Focus>,
 }
 
+/// The lines on the way to a caption or a goal, and the reader's place among them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lines {
+    pub texts: Rc<[Text]>,
+    /// The index of the line on screen; `None` once the caption or the goal has been reached.
+    pub current: Option<usize>,
+    /// Whether the reader has seen any of them, rather than jumped to the caption.
+    pub were_shown: bool,
+    /// Whether Next and Back move by a line. At a constant speed, with reduced motion and in a tour, they don't.
+    pub are_steppable: bool,
+    /// Whether playback pauses after each line.
+    pub wait_for_reader: bool,
+    /// Whether they lead to a goal of the embedding page.
+    pub lead_to_goal: bool,
+}
+
+impl Lines {
+    /// The lines before the reader's place.
+    pub fn earlier(&self) -> &[Text] {
+        &self.texts[..self.current.unwrap_or(self.texts.len())]
+    }
+
+    pub fn can_go_back(&self) -> bool {
+        self.are_steppable && !self.earlier().is_empty()
+    }
+}
+
 /// What a line is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Focus {

@@ -41,7 +41,12 @@ impl Layers {
             let messages = messages.iter().filter(|message| layers.has(message.kind.layer()));
             messages.map(|message| visible_message(message, scene)).collect()
         };
+        let mut staging = scene.staging.clone();
+        for (message, _) in &mut staging.messages {
+            *message = visible_message(message, scene);
+        }
         Rc::new(Scene {
+            staging,
             servers: scene
                 .servers
                 .iter()

@@ -32,7 +32,9 @@ const RECENT_INDEXES: usize = 5;
 pub(super) struct Columns {
     /// The index in the first column.
     pub(super) first: u64,
-    /// `None` for an index that has only hidden no-ops.
+    /// Where indexes are left out after the first column, which then holds the example's subject.
+    pub(super) gap: Option<u64>,
+    /// `None` for an index that is left out, or has only hidden no-ops.
     spans: Vec<Option<ColumnSpan>>,
     hides_no_ops: bool,
     /// Whether entries are labeled with their terms. While all entries are from the newest term, the color is enough.
@@ -91,7 +93,7 @@ impl Picture {
     pub(super) fn choose_columns(&self, scene: &Scene) -> Columns {
         let mut last = scene.activity.last_index();
         let style = self.column_style(scene, last);
-        let mut widths = self.fitting_column_widths(scene, last, &style);
+        let mut widths = self.fitting_column_widths(scene, last, &style, 0.0);
         // If the entries that a caption points at are all out of sight, the trays end with them instead.
         let pointed = scene.current_stop().and_then(|stop| stop.entries.iter().copied().max());
         if let Some(pointed) = pointed
@@ -99,17 +101,50 @@ impl Picture {
             && indexes_back_from(last).skip(widths.len()).any(|index| index == pointed)
         {
             last = pointed;
-            widths = self.fitting_column_widths(scene, last, &style);
+            widths = self.fitting_column_widths(scene, last, &style, 0.0);
         }
+        let gap = self.pin_subject(scene, last, &style, &mut widths);
         let first = last + 1 - widths.len() as u64;
 
         let mut next_left = GAP + BORDER + dots_width_before(first);
         let mut spans = Vec::with_capacity(widths.len());
-        for width in widths.into_iter().rev() {
+        for (index, width) in (first..).zip(widths.into_iter().rev()) {
+            if gap == Some(index) {
+                next_left += DOTS_WIDTH;
+            }
             spans.push(width.map(|width| ColumnSpan { left: next_left, width }));
             next_left += width.map_or(0.0, |width| width + GAP);
         }
-        Columns { first, spans, ..style }
+        Columns {
+            first,
+            gap,
+            spans,
+            ..style
+        }
+    }
+
+    /// Gives the example's subject the first column, if it would scroll out of the trays. That must leave room
+    /// for the newest entry and for those that the caption points at. Returns the first index that is left out for it.
+    fn pin_subject(&self, scene: &Scene, last: u64, style: &Columns, widths: &mut Vec<Option<f64>>) -> Option<u64> {
+        let label = scene.cast()?.subject.as_deref()?;
+        let has_subject = |&index: &u64| entries_at(scene, index).any(|entry| &*entry.label == label && !entry.is_copy);
+        let subject = indexes_back_from(scene.activity.last_index()).find(has_subject)?;
+        let is_compacted = scene.activity.tails.iter().any(|tail| tail.compacted_index >= subject);
+        if subject + widths.len() as u64 > last || is_compacted {
+            return None;
+        }
+        let width = self.width_at_index(scene, subject, style);
+        let mut pinned = self.fitting_column_widths(scene, last, style, width + GAP + dots_width_before(subject));
+        let left_out = subject + 1..=last - pinned.len() as u64;
+        let hides_pointed = scene
+            .current_stop()
+            .is_some_and(|stop| stop.entries.iter().any(|index| left_out.contains(index)));
+        if pinned.is_empty() || hides_pointed {
+            return None;
+        }
+        pinned.extend(left_out.map(|_| None).chain([Some(width)]));
+        *widths = pinned;
+        Some(subject + 1)
     }
 
     /// Decides how entries look, which their widths depend on. The result has no columns yet.
@@ -129,9 +164,9 @@ impl Picture {
     }
 
     /// The widths of the columns that fit into a tray, from index `last` backward. A hidden column has none.
-    fn fitting_column_widths(&self, scene: &Scene, last: u64, style: &Columns) -> Vec<Option<f64>> {
+    fn fitting_column_widths(&self, scene: &Scene, last: u64, style: &Columns, reserved: f64) -> Vec<Option<f64>> {
         let has_later = last < scene.activity.last_index();
-        let room = self.tray_room() - if has_later { DOTS_WIDTH } else { 0.0 };
+        let room = self.tray_room() - reserved - if has_later { DOTS_WIDTH } else { 0.0 };
         let has_labels = self.ring.detail > Detail::Mini && !style.are_blocks;
         let label_width = self.ring.metrics().note.width(&self.localize(&logs::snapshot())) + SNAPSHOT_PADDING;
         let mut widths = Vec::new();

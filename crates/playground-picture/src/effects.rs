@@ -37,7 +37,8 @@ impl Picture {
             let is_about_hidden = matches!(effect.kind, EffectKind::Committed { index } if scene.hides_index(index));
             is_visible(effect, scene, layers, entries_slide) && !is_about_hidden
         };
-        let effects = scene.activity.effects_at(clock.now_us).filter(is_shown);
+        let with_progress = move |effect| Some((effect, scene.staging.progress_of(effect, clock.now_us)?));
+        let effects = scene.activity.effects.iter().filter_map(with_progress).filter(is_shown);
         effects.map(move |(effect, progress)| (effect, if clock.is_calm { FROZEN_PROGRESS } else { progress }))
     }
 
@@ -179,7 +180,9 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
         EffectKind::Lost { from } => {
             let is_on_same_link =
                 |message: &MessageView| (message.from, message.to) == (from, effect.server) && !message.is_routine();
-            layers.shows_losses() && !scene.messages.iter().any(is_on_same_link)
+            let mut staged = scene.staging.messages.iter();
+            let is_still_flying = staged.any(|(message, _)| (message.from, message.to) == (from, effect.server));
+            layers.shows_losses() && !is_still_flying && !scene.messages.iter().any(is_on_same_link)
         }
     }
 }

@@ -41,7 +41,7 @@ pub struct Flight<'a> {
     pub route: Route,
     /// The color of the trail and the arrowhead.
     pub(super) color: Shade,
-    /// The curve parameter at which a paused picture has placed the message.
+    /// The curve parameter at which a paused picture or a film has placed the message.
     pub(super) paused_t: Option<f64>,
 }
 

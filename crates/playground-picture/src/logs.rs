@@ -100,6 +100,12 @@ impl Picture {
                     Point::new(tray.left + GAP + DOTS_WIDTH / 2.0, tray.center().y),
                 ));
             }
+            if columns.gap.is_some_and(|gap| gap <= tail.last_index)
+                && let Some(slot) = columns.slot(tray, columns.first)
+            {
+                let center = Point::new(slot.right() + f64::midpoint(GAP, DOTS_WIDTH), tray.center().y);
+                marks.push(Mark::stamp(Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED), center));
+            }
             if tail.last_index > columns.last() {
                 let center = Point::new(tray.right() - GAP - DOTS_WIDTH / 2.0, tray.center().y);
                 marks.push(Mark::stamp(Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED), center));

@@ -4,7 +4,7 @@
 //! is a capsule with an icon and a few words. Where there is no room for words, a message is a *sign*: the same shape
 //! without its text.
 
-use playground_model::{AnswerView, Cargo, MessageKind, MessageView};
+use playground_model::{AnswerView, Cargo, MessageKind, MessageView, label};
 use playground_text::{Lang, Text, logs, picture as words};
 
 use super::Picture;
@@ -30,6 +30,7 @@ impl Picture {
             (Cargo::NoNews, _) => return (routine_reply(), MUTED),
             // A server learns of its removal from an empty snapshot, which is drawn like a rejection.
             (Cargo::Removal, _) => MessageKind::Rejected,
+            (Cargo::LeadershipCheck, kind) => return (self.leadership_check(kind, is_sign, color), color),
             _ => message.kind,
         };
         let text = if is_sign {
@@ -40,6 +41,17 @@ impl Picture {
         kind_glyph(kind, text, color, self.ring.metrics().note, self.locale.lang)
     }
 
+    /// The heartbeat that asks whether its sender is still the leader, or its reply. Unlike others, it is in a pill.
+    fn leadership_check(&self, kind: MessageKind, is_sign: bool, color: Shade) -> Glyph {
+        let (icon, text) = match kind {
+            MessageKind::Heartbeat if is_sign => (Icon::Heart, String::new()),
+            MessageKind::Heartbeat => (Icon::Heart, self.localize(&words::still_leader())),
+            _ if is_sign => (Icon::Tick, String::new()),
+            _ => (Icon::Tick, self.localize(&words::is_still_leader())),
+        };
+        Glyph::Pill(Pill::new(Some(icon), text, self.ring.metrics().note, color))
+    }
+
     /// Describes what a message carries, such as the write `x=3`. Returns `None` if the message's kind says it all.
     fn payload_text(&self, cargo: &Cargo) -> Option<String> {
         let font = self.ring.metrics().note;
@@ -47,7 +59,7 @@ impl Picture {
         // Only a large ring with few servers has room for the longer wordings.
         let is_roomy = self.ring.detail == Detail::Full && !is_dense(self.ring.seats.len());
         let text = match cargo {
-            Cargo::Nothing | Cargo::NoNews | Cargo::Entry(..) => return None,
+            Cargo::Nothing | Cargo::NoNews | Cargo::LeadershipCheck | Cargo::Entry(..) => return None,
             Cargo::Removal => self.localize(&words::removed()),
             Cargo::Refusal(reason) => self.localize(reason),
             Cargo::Confirms(index, entry) => {
@@ -60,7 +72,7 @@ impl Picture {
             }
             Cargo::Write(write) if is_roomy => self.localize(&words::write(&shorten(write))),
             Cargo::Write(write) => shorten(write),
-            Cargo::Read(key) => self.localize(&words::read(&shorten(key))),
+            Cargo::Read(key, mode) => self.localize(&label::read(&shorten(key), *mode)),
             Cargo::Answer(answer) => self.answer_words(answer, is_roomy, REQUEST_WIDTH_MAX),
         };
         Some(text)

@@ -35,7 +35,10 @@ impl Picture {
         } else {
             self.label_marks(scene, clock)
         };
-        self.flights_avoiding(scene, &labels, clock)
+        let mut flights = self.flights_avoiding(scene, &labels, clock);
+        // A dropped message that a film still draws cannot be picked.
+        flights.retain(|flight| scene.in_flight().any(|message| message.id == flight.message.id));
+        flights
     }
 
     /// The flight of a message that may differ from the one in the scene, for example while it is being dragged.
@@ -50,7 +53,8 @@ impl Picture {
     /// Lays out all messages in flight. In a paused picture, they avoid each other and the text in `labels`.
     pub(super) fn flights_avoiding<'a>(&self, scene: &'a Scene, labels: &[Mark], clock: Clock) -> Vec<Flight<'a>> {
         let barriers = Barriers::new(&self.ring, &scene.links);
-        if scene.playing {
+        // Messages must not jump when a film waits for its reader.
+        if scene.playing || scene.focus().is_some() {
             return self.build_flights(scene, &[], &barriers);
         }
 
@@ -79,7 +83,19 @@ impl Picture {
             let is_sign = self.is_sign(scene, message) || sign_kinds.contains(&discriminant(&message.kind));
             self.build_flight(message, is_sign, barriers)
         };
-        scene.in_flight().map(build).collect()
+        let staged = &scene.staging.messages;
+        let is_staged = |message: &MessageView| staged.iter().any(|(other, _)| other.id == message.id);
+        let mut flights: Vec<Flight> = scene
+            .in_flight()
+            .filter(|message| !is_staged(message))
+            .map(build)
+            .collect();
+        for (message, share) in staged {
+            let mut flight = build(message);
+            flight.paused_t = Some(flight.route.parameter(share.get()));
+            flights.push(flight);
+        }
+        flights
     }
 
     /// The bounds of the texts that messages must not cover: `labels`, the servers' titles, the texts on barriers and

@@ -156,7 +156,8 @@ impl Picture {
 
             // Round the arc to whole units, so that a timer that has barely moved needs no redraw.
             let circumference = std::f64::consts::TAU * orbit;
-            let share_left = ((timer_left(timer, clock.timers_us) * circumference).ceil() / circumference).min(1.0);
+            let left = timer_left(timer, clock.timers_us) * scene.staging.timer_factor(server.id);
+            let share_left = ((left * circumference).ceil() / circumference).min(1.0);
             marks.push(Mark::arc(center, orbit, share_left, Pen::new(color, width)).faded(opacity));
         }
     }

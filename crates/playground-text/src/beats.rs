@@ -69,10 +69,19 @@ crate::texts! {
     rule_goes_off(things: List) = "The {things|rule|rules} {things} {things|is|are} switched off.", "关闭规则 {things}。";
     rule_goes_on(things: List) = "The {things|rule|rules} {things} {things|is|are} switched back on.", "重新开启规则 {things}。";
 
+    time_passes(ms) = "{ms} ms {ms|passes|pass}.", "过了 {ms} ms。";
+    other_servers(count) = "{count} other servers", "另外 {count} 个节点";
+    and_deletes(line: Text, things: List) = "{line} That deletes {things}.", "{line}{things}因此被删除。";
+
     // Clients.
 
     writes(who: List, things: List, whom: List) = "{who|Client|Clients} {who} {who|sends|send} {things} to {whom}.",
         "客户端 {who} 向 {whom} 写入 {things}。";
+    writes_and_commits(who: List, things: List, whom: List) =
+        "{who} {who|writes|write} {things}, which {whom} replicates and commits.",
+        "{who} 写入 {things}，{whom} 复制并提交。";
+    replicates_and_commits(who: List, things: List) = "{who} replicates and commits {things}.",
+        "{who} 复制并提交 {things}。";
     reads(who: List, whom: List, things: List) = "{who|Client|Clients} {who} {who|asks|ask} {whom} for {things}.",
         "客户端 {who} 向 {whom} 读取 {things}。";
     reads_locally(who: List, whom: List, things: List) = "{who|Client|Clients} {who} {who|asks|ask} {whom} for its local value of {things}.",
@@ -122,6 +131,9 @@ crate::texts! {
     wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，成为任期 {term} 的 Leader。";
     gives_way(who: List, whom: List) = "{who} {who|hears|hear} from the leader, {whom}, and {who|gives|give} up.",
         "{who} 收到 Leader {whom} 的消息，放弃竞选。";
+    adopts_term(who: List, term) =
+        "Refused, {who} only {who|catches|catch} up to the others’ term {term}.",
+        "{who} 被拒绝，只是跟上了其他节点的任期 {term}。";
     steps_down(who: List, term) = "{who} learns of term {term} and steps down.", "{who} 得知任期 {term} 已经开始，退位。";
     steps_down_and_drops(who: List, term, things: List) = "{who} learns of term {term}, steps down and deletes {things}.",
         "{who} 得知任期 {term} 已经开始，退位并删除{things}。";

@@ -96,6 +96,8 @@ crate::texts! {
     tap_to_restart = "Tap to crash or restart", "轻点节点，让它宕机或重启";
     start_over = "Start over", "重新开始";
     back_to_step(step) = "To step {step}", "回第 {step} 步";
+    skip_step = "Skip to the end of this step", "跳到这一步的结尾";
+    line_of(number, count) = "Line {number} of {count}", "第 {number} 句，共 {count} 句";
     replay_step = "Replay this step", "重播这一步";
     step_in_short(step, steps) = "{step} of {steps}", "{step} / {steps}";
 

@@ -116,6 +116,11 @@ crate::texts! {
     take_over = "take over", "接任";
     write(write: &str) = "write {write}", "写 {write}";
     read(key: &str) = "read {key}", "读 {key}";
+    read_locally(key: &str) = "local read {key}", "本地读 {key}";
+    read_by_lease(key: &str) = "lease read {key}", "租约读 {key}";
+    /// The round that confirms a read, and its replies.
+    still_leader = "leader?", "仍在任？";
+    is_still_leader = "yes", "是";
     request = "request", "请求";
     reply = "reply", "响应";
     retry = "retry", "请重试";

@@ -112,6 +112,8 @@ impl SceneBuilder {
             situation: Rc::clone(&view.situation),
             playing: view.playing,
             subtitle: view.subtitle.clone(),
+            lines: view.lines.clone(),
+            staging: view.staging.clone(),
             logs: if keeps_logs {
                 Rc::clone(&last.logs)
             } else {

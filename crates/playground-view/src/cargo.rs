@@ -2,6 +2,7 @@
 
 use playground_model::{Cargo, EntryState, label};
 use playground_text::{Text, picture as words};
+use raft_core::aliases::ReadIndexStarted;
 use raft_core::{Body, EntriesRejection, Index, Message, Node, Payload, Reason, Refusal, VoteDenial};
 use raft_sim::{Event, EventKind, InFlight, Operation, Packet, RetryReason, Timeline, World, kv};
 
@@ -17,10 +18,13 @@ pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
         Packet::Raft(message) if flight::kind(message).is_refusal() => {
             refusal_reason(timeline, in_flight).map_or(Cargo::Nothing, Cargo::Refusal)
         }
-        Packet::Raft(message) => raft_cargo(timeline.world(), message).unwrap_or_default(),
+        Packet::Raft(message) => match raft_cargo(timeline.world(), message).unwrap_or_default() {
+            Cargo::Nothing | Cargo::NoNews if checks_leadership(timeline, in_flight, message) => Cargo::LeadershipCheck,
+            cargo => cargo,
+        },
         Packet::Request(request) => match &request.operation {
             Operation::Write(write) => Cargo::Write(label::write(write)),
-            read @ Operation::Read { .. } => Cargo::Read(label::operation(read)),
+            read @ Operation::Read { mode, .. } => Cargo::Read(label::operation(read), *mode),
         },
         Packet::Reply(reply) => match &reply.result {
             Ok(answer) => Cargo::Answer(answer_to(timeline, reply.client, reply.serial, answer)),
@@ -57,6 +61,24 @@ fn refusal_reason(timeline: &Timeline, in_flight: &InFlight) -> Option<Text> {
         },
         _ => return None,
     })
+}
+
+/// Whether a message belongs to the round of heartbeats that a read has started. The reads of a workload are routine.
+fn checks_leadership(timeline: &Timeline, in_flight: &InFlight, message: &Message<kv::Command>) -> bool {
+    let events = timeline.events();
+    let event = |id| Some(&events[events.binary_search_by_key(&id, |event| event.id).ok()?]);
+    let decision = || {
+        let sending = event(in_flight.sent_by())?;
+        let request = match message.body {
+            Body::AppendEntries(_) => sending,
+            // A reply is caused by a delivery, which is caused by the sending of the request.
+            Body::AppendEntriesReply { .. } => event(event(sending.cause?)?.cause?)?,
+            _ => return None,
+        };
+        Some(&event(request.reason?)?.kind)
+    };
+    timeline.world().config().workload.is_none()
+        && matches!(decision(), Some(EventKind::Because(ReadIndexStarted { .. })))
 }
 
 fn raft_cargo(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {

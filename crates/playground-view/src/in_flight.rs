@@ -48,6 +48,14 @@ pub fn in_flight(
     (messages, requests)
 }
 
+/// One message on its own.
+pub fn message_view(timeline: &Timeline, packet: &InFlight) -> MessageView {
+    MessageView {
+        cargo: cargo(timeline, packet),
+        ..packet_view(timeline, packet)
+    }
+}
+
 /// A packet's view in the previous scene, if its times and fate are the same. Reusing it saves building its text.
 fn find_unchanged<'a>(previous: &'a [MessageView], packet: &InFlight, arrives_us: u64) -> Option<&'a MessageView> {
     let index = previous.binary_search_by_key(&packet.id.0, |view| view.id).ok()?;

@@ -64,7 +64,7 @@ pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use editing::{Remark, ScriptLines};
 pub use evidence::describe_evidence;
 pub use file::OpenedFile;
-pub use in_flight::{confirms_nothing, in_flight, kind_of, latest_kinds};
+pub use in_flight::{confirms_nothing, in_flight, kind_of, latest_kinds, message_view};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;
 pub use lights::lights;

@@ -16,7 +16,7 @@ use raft_core::Payload;
 use raft_scenario::{
     Condition, EventFilter, Lifeline, LocalizedText, MessageFate, Play, Scenario, ScriptAction, ServerEvent, When,
 };
-use raft_sim::{Command, Instant, Moment, Timeline};
+use raft_sim::{Command, Instant, Moment, Operation, Timeline};
 
 use super::cast::cast;
 use super::looks::{presentation, sequence_options};
@@ -44,6 +44,7 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     add_steps_back(&play.recording, &mut stops);
 
     let mut cast = cast(play, start, &stops);
+    cast.subject = subject(play, &stops);
     // A server with a name gets room in the ring, even if it never joins.
     cast.servers = cast.servers.max(scenario.presentation.names.given().len());
 
@@ -73,6 +74,33 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     }
 }
 
+/// Whether a text has a label such as "x=1", and not merely as part of "x=10".
+fn names(text: &str, label: &str) -> bool {
+    let continues = |letter: char| letter.is_ascii_alphanumeric();
+    text.match_indices(label)
+        .any(|(at, _)| !text[..at].ends_with(continues) && !text[at + label.len()..].starts_with(continues))
+}
+
+/// The write that the captions name most often, or the only write. Of equals, the first wins.
+fn subject(play: &Play, stops: &[Stop]) -> Option<String> {
+    /// A script can have thousands of writes.
+    const CONSIDERED_MAX: usize = 32;
+    let writes = play.recording.commands.iter().filter_map(|(_, command)| match command {
+        Command::Ask {
+            operation: Operation::Write(write),
+            ..
+        } => Some(label::write(write).to_string()),
+        _ => None,
+    });
+    let writes: Vec<String> = writes.take(CONSIDERED_MAX).collect();
+    let mentions = |write: &String| stops.iter().filter(|stop| names(&stop.text, write)).count();
+    let named = writes
+        .iter()
+        .rev()
+        .filter(|write| writes.len() == 1 || mentions(write) > 0);
+    named.max_by_key(|write| mentions(write)).cloned()
+}
+
 /// Where the film begins: with the sequence diagram, and before any command at that time. If the author has something
 /// to say before then, the opening is part of the first step.
 fn plot_start(play: &Play, sequence: &SequenceOptions) -> Moment {
@@ -100,6 +128,7 @@ fn add_outlines(scenario: &Scenario, play: &Play, stops: &mut [Stop], lang: Lang
             from_step: narration.from.step,
             step: narration.moment.step,
             us: narration.moment.at.0,
+            servers: narration.servers.iter().map(|server| server.0).collect(),
             text: in_lang(&narration.text, lang),
         });
     }

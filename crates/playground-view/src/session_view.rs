@@ -8,7 +8,7 @@ use playground_model::first_steps::FirstStep;
 use playground_model::practice::Practice;
 use playground_model::sequence::Sequence;
 use playground_model::situation::Situation;
-use playground_model::{Selection, Subtitle};
+use playground_model::{Lines, Selection, Staging, Subtitle};
 use playground_text::Text;
 
 /// The user's selection, playback settings and progress, none of which the simulated history records.
@@ -43,6 +43,8 @@ pub struct SessionView {
     /// Whether playback slows down automatically for elections and writes.
     pub is_paced: bool,
     pub subtitle: Option<Subtitle>,
+    pub lines: Option<Lines>,
+    pub staging: Staging,
     /// Whether closing the example returns to the user's own cluster.
     pub is_away: bool,
     /// The time at the right end of the time slider.

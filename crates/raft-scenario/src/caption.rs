@@ -48,6 +48,8 @@ pub struct Narration {
     /// The moment before the instructions that the line is about. It equals `moment` if there are none.
     pub from: Moment,
     pub moment: Moment,
+    /// The servers that the block has waited for, if its conditions name several.
+    pub servers: Vec<NodeId>,
     /// The index of the stop to which playback is on its way.
     pub stop: usize,
     pub text: LocalizedText,

@@ -48,6 +48,22 @@ impl Condition {
         )
     }
 
+    /// The servers that make these conditions true together, like those of "everybody" but not those of "somebody".
+    pub(crate) fn joint_subjects(conditions: &[Condition], world: &World) -> Vec<NodeId> {
+        let subjects = conditions.iter().filter_map(|condition| match condition {
+            Condition::Server(_, ServerState::AllMatched) => Some(&ServerSelector::Followers),
+            Condition::Server(who, _) | Condition::Happened(who, _) | Condition::HappenedTimes(who, ..) => Some(who),
+            _ => None,
+        });
+        let mut ids: Vec<NodeId> = subjects
+            .filter(|who| !who.is_any())
+            .flat_map(|who| who.ids(world))
+            .collect();
+        ids.sort_unstable();
+        ids.dedup();
+        ids
+    }
+
     /// The servers whose events, messages and links the condition asks about. Only servers that are named directly
     /// ("S2") count, not roles ("the leader").
     pub(crate) fn watched_servers(&self) -> Vec<NodeId> {

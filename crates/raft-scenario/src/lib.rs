@@ -261,8 +261,8 @@ fn names_fault(line: &LocalizedText, instruction: &str) -> bool {
 
 impl Block {
     /// Whether the `narrate` line at or above `position` is about the instructions below it instead of what is above.
-    /// From the first line that has nothing above it, or that names the fault below it, all lines announce. That
-    /// needs an instruction after the last of them.
+    /// From the first line that has nothing above it, all lines announce. So they do if the line directly below a
+    /// `when` names the fault that follows. Both need an instruction after the last line.
     fn announces_instructions(&self, position: usize) -> bool {
         let is_caption = |(.., action): &(usize, String, ScriptAction)| matches!(action, ScriptAction::Say(_));
         let caption_above = self.actions[..position].iter().rposition(is_caption);
@@ -276,12 +276,12 @@ impl Block {
         }
 
         let mut has_subject = caption_above.is_none() && matches!(self.when, When::Until(_));
-        for pair in stretch.windows(2).take_while(|pair| pair[0].0 <= position) {
+        for (nth, pair) in stretch.windows(2).take_while(|pair| pair[0].0 <= position).enumerate() {
             let [(_, (.., action)), (_, (_, below, _))] = pair else {
                 continue;
             };
             if let ScriptAction::Narrate(text) = action
-                && (!has_subject || names_fault(text, below))
+                && (!has_subject || (nth == 0 && names_fault(text, below)))
             {
                 return true;
             }

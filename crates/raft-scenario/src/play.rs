@@ -24,7 +24,7 @@ use raft_core::Instant;
 use crate::caption::{Lifeline, Narration, Stop};
 use crate::evaluate::Evidence;
 use crate::failure::{Failure, FailureKind};
-use crate::{Block, LocalizedText, Puzzle, Scenario, ScriptAction, Warning};
+use crate::{Block, Condition, LocalizedText, Puzzle, Scenario, ScriptAction, Warning, When};
 use raft_sim::{Event, Moment, Property, Recording, TraceHash, World};
 use runner::ScriptRunner;
 use waiting::Wait;
@@ -269,7 +269,12 @@ impl Playing {
             announcement.moment = moment;
         }
         if let ScriptAction::Narrate(text) = action {
+            let awaited = match &block.when {
+                When::Until(conditions) => Condition::joint_subjects(conditions, &runner.world),
+                _ => Vec::new(),
+            };
             self.narration.push(Narration {
+                servers: if awaited.len() > 1 { awaited } else { Vec::new() },
                 line: *line,
                 from: if announces { moment } else { self.untold_from },
                 moment,

@@ -37,7 +37,7 @@ impl App {
         // Applying the action consumes it, so classify it first.
         let plays_to_stop = matches!(
             action,
-            Action::NextStop | Action::Forward | Action::Reply(_) | Action::OpenExample { .. }
+            Action::NextStop | Action::NextLine | Action::Forward | Action::Reply(_) | Action::OpenExample { .. }
         );
         let closes_outage = matches!(action, Action::CloseExample) && self.drawing.scene.example.is_none();
         let outdates_link = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
@@ -46,7 +46,7 @@ impl App {
         let resumes_playback = self.note_action(&action);
 
         self.act(action);
-        if plays_to_stop && prefers_reduced_motion() {
+        if plays_to_stop && prefers_reduced_motion() && self.session.get_mut().is_playing() {
             self.act(Action::SkipToStop);
         }
         // The action may have raised a question, which pauses until it is answered.

@@ -21,6 +21,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::frames::{self, Elapsed, Frames};
+use super::reader::prefers_reduced_motion;
 use super::{App, Msg};
 use crate::page::painter::Painter;
 use crate::page::state::Appearance;
@@ -171,17 +172,21 @@ impl App {
 
     /// Fetches the player's current scene and makes it the one to show. Returns whether a render is needed.
     pub(super) fn refresh(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
+        if pace != Pace::Playing {
+            self.session.get_mut().set_reduced_motion(prefers_reduced_motion());
+        }
         let mut scene = self.next_scene(pace);
         self.ui.locale = self.locale_for(&scene);
         let has_new_look = self.appearance.derive_for_scene(&scene);
-        self.player()
+        let has_other_lines = self
+            .player()
             .watch(self.appearance.watched_layers(&scene), self.ui.locale);
         // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
         self.player().show_first_steps(tab == Tab::Start);
         let shows_sequence = self.appearance.shows_sequence(tab);
         let has_toggled_sequence = self.player().show_sequence(shows_sequence);
-        if has_toggled_sequence {
+        if has_toggled_sequence || has_other_lines {
             scene = self.next_scene(Pace::Whole);
         }
 

@@ -25,7 +25,7 @@ impl App {
             "do" => session.perform(phrase).map(|()| true),
             "do-and-play" => {
                 session.perform(phrase)?;
-                session.update(Action::Play);
+                session.update(Action::Resume);
                 Ok(true)
             }
             "until" => session.stop_when(phrase).map(|()| true),

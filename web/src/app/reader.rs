@@ -30,7 +30,7 @@ impl Reader {
                 | Action::NextMessage { .. }
                 | Action::NextStage
                 | Action::WriteAndFollow => true,
-                Action::NextStop | Action::ReplayToStop | Action::TakeFirstStep(_) => false,
+                Action::NextStop | Action::NextLine | Action::ReplayToStop | Action::TakeFirstStep(_) => false,
                 _ => self.has_paused && !scene.playing,
             },
         }

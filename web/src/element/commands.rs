@@ -15,6 +15,12 @@ impl Playground {
         self.send(Msg::Play);
     }
 
+    /// Like `play`, but a film that waits for its reader after each line keeps doing so.
+    pub fn resume(&self) {
+        self.with_app(|app| app.act(Action::Resume));
+        self.send(Msg::Play);
+    }
+
     /// Pauses playback.
     pub fn pause(&self) {
         self.with_app(App::note_pause_by_script);

@@ -17,10 +17,10 @@ mod navigation;
 use std::rc::Rc;
 
 use playground_text::{Locale, Text, examples as words, practice, story};
-use raft_playground::model::LogRow;
 use raft_playground::model::example::{ExampleKind, OpenExample, Stop};
 use raft_playground::model::exercise::{ExerciseInput, Subject};
 use raft_playground::model::library::Library;
+use raft_playground::model::{Lines, LogRow};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
@@ -35,6 +35,7 @@ use crate::ui::{Intent, Ui};
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) open: OpenExample,
+    pub(crate) lines: Option<Lines>,
     /// The progress toward each of the tour's goals, in percent.
     pub(crate) percents: Vec<u8>,
     /// The user's guess at the last question.
@@ -80,7 +81,7 @@ pub(crate) fn view(props: &Props) -> Html {
                     <p class="think">{ words::has_left().text(ui.locale) }</p>
                 } else {
                     { searched_answer(open, ui.locale) }
-                    { lines(props) }
+                    { transcript(props) }
                     <div aria-live="polite">if props.subtitle.is_none() { { caption(props) } }</div>
                     { conclusions(props) }
                 }
@@ -112,11 +113,29 @@ pub(crate) fn title_row(Props { open, ui, .. }: &Props) -> Html {
 }
 
 /// The step's lines so far. They are listed latest first, so that the style sheet can drop the oldest.
-fn lines(Props { open, subtitle, ui, .. }: &Props) -> Html {
+fn transcript(
+    Props {
+        lines, subtitle, ui, ..
+    }: &Props,
+) -> Html {
+    let lines = lines.as_ref().filter(|lines| lines.were_shown);
+    let are_steppable = lines.is_some_and(|lines| lines.are_steppable);
+    let earlier = lines
+        .map_or(&[][..], Lines::earlier)
+        .iter()
+        .map(|line| line.text(ui.locale))
+        .enumerate();
+    // At a constant speed, the subtitle can be an earlier line.
+    let earlier =
+        earlier.filter(|(_, text)| are_steppable || subtitle.as_ref().is_none_or(|shown| shown.text != *text));
+    let paragraph = |(index, text): (usize, String)| {
+        let class = classes!("earlier", are_steppable.then_some("leads-back"));
+        html! { <p {class} onclick={are_steppable.then(|| ui.click(Action::GoToLine(index)))}>{ text }</p> }
+    };
     html! {
         <div class="lines">
             { subtitle.as_ref().map(|subtitle| subtitle.view(Some("subtitle"))) }
-            <>{ for open.lines.iter().rev().map(|line| html! { <p class="earlier">{ line.text(ui.locale) }</p> }) }</>
+            <>{ for earlier.rev().map(paragraph) }</>
         </div>
     }
 }
@@ -151,15 +170,10 @@ pub(super) fn button(class: Option<&'static str>, label: &Text, intent: impl Int
     html! { <button {class} onclick={ui.click(intent)}>{ label.text(ui.locale) }</button> }
 }
 
-pub(super) fn back_button(open: &OpenExample, ui: &Ui) -> Html {
-    // While the example plays toward the next step, Back returns to the one that was just left.
-    let back_number = if open.is_running {
-        open.reached
-    } else {
-        open.reached.saturating_sub(1)
-    };
-    // Step 1 is stop 0. There is no step 0, so Back is then disabled.
-    let back = back_number.checked_sub(1).map(|stop| ui.click(Action::GoToStop(stop)));
+/// Goes back by a line, or else to the previous caption.
+pub(super) fn back_button(open: Option<&OpenExample>, lines: Option<&Lines>, ui: &Ui) -> Html {
+    let can_go_back = lines.is_some_and(Lines::can_go_back) || open.is_some_and(|open| open.previous_number() > 0);
+    let back = can_go_back.then(|| ui.click(Action::PreviousLine));
     html! {
         <button aria-disabled={back.is_none().then_some("true")} onclick={back}>
             { words::back().text(ui.locale) }
@@ -167,16 +181,38 @@ pub(super) fn back_button(open: &OpenExample, ui: &Ui) -> Html {
     }
 }
 
-pub(super) fn replay_button(open: &OpenExample, ui: &Ui) -> Html {
-    let name = words::replay_step().text(ui.locale);
+/// Whether the forward button would skip the rest of the step, because it cannot move by a line.
+pub(super) fn would_skip(open: &OpenExample, lines: Option<&Lines>) -> bool {
+    open.is_running && !lines.is_some_and(|lines| lines.are_steppable)
+}
+
+/// Skips the rest of the step, or replays the step once it is over.
+pub(super) fn skip_or_replay_button(open: &OpenExample, lines: Option<&Lines>, ui: &Ui) -> Html {
+    const SKIP_ICON: &str = "M3.5 3.5V12.5L10 8ZM12.5 3.5V12.5";
+    const REPLAY_ICON: &str = "M3 6.2A5.3 5.3 0 1 1 3.2 10.3M2.5 2.5V6.5H6.5";
+    let (name, icon, action) = if lines.is_some_and(|lines| lines.are_steppable && lines.current.is_some()) {
+        (words::skip_step(), SKIP_ICON, Action::SkipToStop)
+    } else if open.can_replay() {
+        (words::replay_step(), REPLAY_ICON, Action::ReplayToStop)
+    } else {
+        return Html::default();
+    };
+    icon_button("icon plain", &name, icon, Some(ui.click(action)), ui)
+}
+
+/// `path` is an SVG path in a 16×16 box.
+pub(super) fn icon_button(
+    class: &'static str,
+    name: &Text,
+    path: &'static str,
+    on_click: Option<Callback<MouseEvent>>,
+    ui: &Ui,
+) -> Html {
+    let name = name.text(ui.locale);
     html! {
-        if open.can_replay() {
-            <button class="icon plain" title={name.clone()} aria-label={name} onclick={ui.click(Action::ReplayToStop)}>
-                <svg viewBox="0 0 16 16" aria-hidden="true">
-                    <path class="rays" d="M3 6.2A5.3 5.3 0 1 1 3.2 10.3M2.5 2.5V6.5H6.5" />
-                </svg>
-            </button>
-        }
+        <button {class} title={name.clone()} aria-label={name} onclick={on_click}>
+            <svg viewBox="0 0 16 16" aria-hidden="true"><path class="rays" d={path} /></svg>
+        </button>
     }
 }
 

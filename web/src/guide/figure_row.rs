@@ -2,17 +2,18 @@
 //!
 //! `page/figure.rs` chooses the row's [`Prompt`], on the left, and its [`Controls`], on the right.
 //!
-//! A host page can hide the prompt and its buttons with `::part(invitation)`.
+//! A host page can hide the prompt and its buttons with `::part(invitation)`, and size the row with `::part(controls)`.
 
 use playground_text::{Text, cluster, controls, examples as words, rules};
-use raft_playground::model::Scene;
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::rules::rule_texts;
 use raft_playground::model::sequence_options::PictureKind;
+use raft_playground::model::{Lines, Scene};
 use raft_playground::session::{Action, Rule};
 use yew::prelude::*;
 
-use super::{example, picture_switch};
+use super::example::{self, icon_button};
+use super::{line_bar, picture_switch};
 use crate::menus::controls::{HEAL, PLAY_OR_PAUSE};
 use crate::ui::{Intent, Part, Tab, Ui};
 
@@ -27,6 +28,8 @@ pub(crate) struct Props {
     pub(crate) prompt: Prompt,
     pub(crate) rules_off: Vec<Rule>,
     pub(crate) controls: Controls,
+    /// The lines through which the controls step.
+    pub(crate) lines: Option<Lines>,
     pub(crate) can_start_over: bool,
     /// The stop at which the reader has left the example.
     pub(crate) left_stop: Option<usize>,
@@ -73,6 +76,10 @@ pub(crate) enum Controls {
         guess: Option<usize>,
         playing: bool,
     },
+    /// Play or Pause, Back and Next, on the way to a goal of the embedding page.
+    Goal {
+        playing: bool,
+    },
     /// The buttons that act on a free-running cluster, followed by Play or Pause.
     Cluster {
         actions: Part,
@@ -85,7 +92,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let has_controls = props.controls != Controls::None;
     // Without controls, hiding the invitation must hide the whole row.
     html! {
-        <div class="figure-row" part={(!has_controls).then_some("invitation")}>
+        <div class="figure-row" part={if has_controls { "controls" } else { "invitation" }}>
             <div class="lead">
                 { props.picture.map(|picture| picture_switch::view(picture, ui)) }
                 { rules_off(props) }
@@ -105,16 +112,7 @@ pub(crate) fn view(props: &Props) -> Html {
                         { words::back_to_step(stop as u64 + 1).text(ui.locale) }
                     </button>
                 }
-                if let Controls::Stops { open, playing: false, .. } = &props.controls {
-                    if open.is_at_stop {
-                        { example::replay_button(open, ui) }
-                    } else {
-                        { icon_button("icon plain", &controls::play(), PLAY_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }
-                    }
-                }
-                if matches!(props.controls, Controls::Stops { playing: true, .. }) {
-                    { icon_button("icon plain pause", &controls::pause(), PAUSE_ICON, PLAY_OR_PAUSE.on_click(ui), ui) }
-                }
+                { film_buttons(props) }
                 if props.page_buttons.is_some() {
                     { all_controls_button(ui) }
                 } else if has_controls {
@@ -122,6 +120,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 }
             </div>
             { buttons(props) }
+            { line_bar::view(props.lines.as_ref(), ui) }
         </div>
     }
 }
@@ -166,19 +165,33 @@ fn full_page_button(ui: &Ui) -> Html {
     )
 }
 
-fn icon_button(
-    class: &'static str,
-    name: &Text,
-    path: &'static str,
-    on_click: Option<Callback<MouseEvent>>,
-    ui: &Ui,
-) -> Html {
-    let name = name.text(ui.locale);
-    html! {
-        <button {class} title={name.clone()} aria-label={name} onclick={on_click}>
-            <svg viewBox="0 0 16 16" aria-hidden="true"><path class="rays" d={path} /></svg>
-        </button>
-    }
+fn play_button(is_playing: bool, ui: &Ui) -> Html {
+    let (class, name, icon) = if is_playing {
+        ("icon plain pause", controls::pause(), PAUSE_ICON)
+    } else {
+        ("icon plain", controls::play(), PLAY_ICON)
+    };
+    icon_button(class, &name, icon, PLAY_OR_PAUSE.on_click(ui), ui)
+}
+
+/// The buttons that skip, replay, play and pause an example's step.
+fn film_buttons(
+    Props {
+        controls, lines, ui, ..
+    }: &Props,
+) -> Option<Html> {
+    let Controls::Stops { open, playing, .. } = controls else {
+        return None;
+    };
+    let lines = lines.as_ref();
+    // At a caption, Next plays the film too, unless the film waits for its reader.
+    let waits = lines.is_some_and(|lines| lines.wait_for_reader) && open.reached < open.stop_count();
+    Some(html! {
+        <>
+            { example::skip_or_replay_button(open, lines, ui) }
+            if *playing || open.is_running || !open.is_at_stop || waits { { play_button(*playing, ui) } }
+        </>
+    })
 }
 
 /// The verdict on the reader's guess, or else the prompt. An invitation is rendered for both mouse and touch, and the
@@ -211,12 +224,27 @@ fn prompt(props: &Props) -> Html {
 
 fn buttons(props: &Props) -> Html {
     let Props { controls, ui, .. } = props;
+    let lines = props.lines.as_ref();
     if let Some(buttons) = &props.page_buttons {
         return html! { <div class="buttons">{ buttons.html() }</div> };
     }
     match controls {
         Controls::None => Html::default(),
-        Controls::Stops { open, .. } => stop_buttons(open, ui),
+        Controls::Stops { open, .. } => stop_buttons(open, lines, ui),
+        Controls::Goal { playing } => {
+            let next = lines
+                .and_then(|lines| lines.current)
+                .map(|_| ui.click(Action::NextLine));
+            html! {
+                <div class="buttons">
+                    { play_button(*playing, ui) }
+                    { example::back_button(None, lines, ui) }
+                    <button class="primary" aria-disabled={next.is_none().then_some("true")} onclick={next}>
+                        { words::next().text(ui.locale) }
+                    </button>
+                </div>
+            }
+        }
         Controls::Cluster { actions, playing } => {
             let name = if *playing { controls::pause() } else { controls::play() };
             html! {
@@ -233,9 +261,11 @@ fn buttons(props: &Props) -> Html {
 
 /// Back, the step counter and the forward button. At the last step, that button starts again, or lets the cluster run
 /// if there is only one step.
-fn stop_buttons(open: &OpenExample, ui: &Ui) -> Html {
-    let (forward, action) = if open.reached < open.stop_count() {
-        (words::next(), Action::NextStop)
+fn stop_buttons(open: &OpenExample, lines: Option<&Lines>, ui: &Ui) -> Html {
+    let (forward, action) = if example::would_skip(open, lines) {
+        (words::skip(), Action::NextLine)
+    } else if open.reached < open.stop_count() {
+        (words::next(), Action::NextLine)
     } else if open.stop_count() == 1 {
         (controls::play(), Action::LeaveExample)
     } else {
@@ -244,8 +274,10 @@ fn stop_buttons(open: &OpenExample, ui: &Ui) -> Html {
 
     html! {
         <div class="buttons">
+            if open.stop_count() > 1 || lines.is_some_and(|lines| lines.are_steppable && !lines.texts.is_empty()) {
+                { example::back_button(Some(open), lines, ui) }
+            }
             if open.stop_count() > 1 {
-                { example::back_button(open, ui) }
                 <span>
                     { words::step_in_short(open.shown_number() as u64, open.stop_count() as u64).text(ui.locale) }
                 </span>

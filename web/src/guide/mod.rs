@@ -11,6 +11,7 @@ pub(crate) mod guarantees;
 pub(crate) mod hand_in;
 pub(crate) mod headline;
 pub(crate) mod lesson;
+mod line_bar;
 pub(crate) mod panel_focus;
 pub(crate) mod picture_switch;
 pub(crate) mod prediction;

@@ -70,6 +70,7 @@ fn invitation(page: &Page) -> Option<Part> {
         rules_off: page.scene.cluster.off.clone(),
         prompt: Prompt::invitation(scene),
         controls: Controls::None,
+        lines: None,
         can_start_over: page.has_acted,
         left_stop: None,
         picture: None,

@@ -143,6 +143,10 @@ fn control_row(page: &Page) -> Option<Part> {
     let props = figure_row::Props {
         prompt,
         rules_off,
+        lines: match controls {
+            Controls::Stops { .. } | Controls::Goal { .. } => page.scene.lines.clone(),
+            Controls::None | Controls::Cluster { .. } => None,
+        },
         controls,
         can_start_over: page.has_acted && !has_stops(page),
         left_stop: page
@@ -171,12 +175,23 @@ fn controls(page: &Page) -> Controls {
             guess: guess(page).filter(|_| !page.is_phone_figure()),
             playing: scene.playing,
         },
+        _ if shows_controls && steps_to_goal(page) => Controls::Goal { playing: scene.playing },
         _ if shows_controls || has_left_stops(page) => Controls::Cluster {
             actions: page.actions(shows_controls && !appearance.is_readonly),
             playing: scene.playing,
         },
         _ => Controls::None,
     }
+}
+
+/// Whether the row steps through the lines of an `--until`. Once its goal is reached, any actions get their room back.
+fn steps_to_goal(Page { scene, appearance, .. }: &Page) -> bool {
+    let has_actions = appearance.layers.has(Layer::Actions) && !appearance.is_readonly;
+    let lines = scene
+        .lines
+        .as_ref()
+        .filter(|lines| lines.lead_to_goal && lines.are_steppable);
+    lines.is_some_and(|lines| lines.current.is_some() || !has_actions)
 }
 
 fn has_left_stops(page: &Page) -> bool {

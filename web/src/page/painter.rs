@@ -197,6 +197,7 @@ impl Painter {
     pub(crate) fn moves_only_timers(&self) -> bool {
         self.slowdown_milli >= TIMERS_SLOWDOWN_MILLI_MIN
             && self.scene.in_flight().next().is_none()
+            && !self.scene.staging.is_moving()
             && self.scene.activity.effects_at(self.timers_us).next().is_none()
     }
 

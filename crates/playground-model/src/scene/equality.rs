@@ -45,6 +45,8 @@ impl PartialEq for Scene {
             trace,
             playing,
             subtitle,
+            lines,
+            staging,
             slowdown_milli,
             is_paced,
             is_away,
@@ -70,6 +72,8 @@ impl PartialEq for Scene {
             && *practice == other.practice
             && *trace == other.trace
             && *subtitle == other.subtitle
+            && *lines == other.lines
+            && *staging == other.staging
             && *playing == other.playing
             && *slowdown_milli == other.slowdown_milli
             && *is_paced == other.is_paced
@@ -110,6 +114,7 @@ impl Scene {
         let with_others_motion = Scene {
             servers: other.servers.clone(),
             activity: other.activity.clone(),
+            staging: other.staging.clone(),
             messages: other.messages.clone(),
             requests: other.requests.clone(),
             ..self.clone()

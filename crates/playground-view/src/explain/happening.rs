@@ -83,6 +83,10 @@ pub enum What {
 
     // Clients.
     Writes,
+    /// A whole routine write in one line.
+    WritesAndCommits,
+    /// The same, from the write's arrival at the leader.
+    ReplicatesAndCommits,
     Reads {
         is_local: bool,
     },
@@ -117,6 +121,10 @@ pub enum What {
         votes: Option<u64>,
     },
     GivesWay,
+    /// A refused pre-vote tells its sender of a higher term.
+    AdoptsTerm {
+        term: u64,
+    },
     /// `things` names the entries that it deletes in the same step.
     StepsDown {
         term: u64,
@@ -165,6 +173,7 @@ pub enum What {
     },
 
     // Where a rule that is off makes a difference, and what comes of it.
+    /// `things` names the entries that it deletes in the same step.
     Without(Rule, Deed),
     SecondLeader {
         term: u64,
@@ -245,7 +254,7 @@ impl What {
             Wins { .. } | StepsDown { .. } | LosesQuorum | Overwrites | HoldsCommit => Weight::TurningPoint,
             Commits(Load::Writes | Load::Members) | CommitsWithNoOp | LeavesJoint => Weight::TurningPoint,
             Answers(_) | Denies(Denial::LogBehind | Denial::LeaderAlive) => Weight::TurningPoint,
-            InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer => Weight::TurningPoint,
+            InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer | AdoptsTerm { .. } => Weight::TurningPoint,
             Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => Weight::Stage,
             Replicates | ConfirmsWrites | Retries | SendsSnapshot | IgnoresOutsider => Weight::Stage,
             ChecksLeadership | HoldsRead | UsesLease => Weight::Stage,
@@ -288,6 +297,10 @@ impl What {
                 self,
                 Crashes | CrashesWhileWriting | LosesDisk | Pauses | Resumes | DiskStalls | DiskResumes | Links(_)
             )
+    }
+
+    pub fn commits_writes(&self) -> bool {
+        matches!(self, What::Commits(Load::Writes) | What::CommitsWithNoOp)
     }
 
     pub fn is_victory(&self) -> bool {
@@ -354,6 +367,10 @@ impl Happening {
             Some(_) => Weight::Essential,
             None => self.what.weight(),
         }
+    }
+
+    pub fn deletes_entries(&self) -> bool {
+        matches!(self.what, What::Overwrites | What::StepsDown { .. } | What::Without(..)) && !self.things.is_empty()
     }
 
     /// Whether a picture with these layers shows it. Messages do not count, because the log table has none.

@@ -260,6 +260,7 @@ impl Clip {
         // A paused picture moves its messages apart, which would make them jerk whenever a line is being read.
         edited.playing = !frame.is_shot;
         edited.subtitle.clone_from(&frame.subtitle);
+        edited.staging.clone_from(&frame.staging);
         Some(sheet::frame(
             &still,
             &scene,

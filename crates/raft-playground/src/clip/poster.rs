@@ -85,7 +85,7 @@ impl Clip {
             return None;
         }
         // `reached` counts the stops so far, so it is also the index of the next one.
-        if open.is_running {
+        if open.is_running && self.shown_scene.playing {
             Some(open.reached)
         } else if open.is_at_stop {
             open.reached.checked_sub(1)

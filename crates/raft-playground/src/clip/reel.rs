@@ -1,11 +1,9 @@
 //! The frames of a clip. The picture holds still for each caption, and the director plans the passage between two
 //! captions as it does on the page.
-//!
-//! Frames in which something moves are equally long, so the cluster time between them sets the speed.
 
-use playground_model::Subtitle;
 use playground_model::example::{Outline, Stop};
 use playground_model::prose::Span;
+use playground_model::{Staging, Subtitle};
 use playground_picture::Arrangement;
 use playground_picture::sheet::FrameLayout;
 use playground_text::{Text, beats, share as words};
@@ -24,6 +22,8 @@ pub const SECONDS_MAX: u64 = 120;
 const WIDTH: f64 = 640.0;
 /// Twenty frames a second. GIF delays are in hundredths of a second.
 const FRAME_MS: u64 = 50;
+/// Slow motion needs only half as many. It covers less than this share of a message's flight in a frame.
+const SLOW_GLANCES_MAX: f64 = 0.06;
 /// The minimum time for which a caption holds still. The last frame is held for an extra `REST_MS`.
 const HOLD_MS: u64 = 500;
 const REST_MS: u64 = 2_500;
@@ -43,6 +43,7 @@ pub(super) struct Frame {
     /// Whether this is the frame that holds still for that shot.
     pub(super) is_shot: bool,
     pub(super) subtitle: Option<Subtitle>,
+    pub(super) staging: Staging,
     delay_ms: u64,
 }
 
@@ -61,8 +62,8 @@ impl Reel {
 impl Clip {
     /// Plans the frames of a clip.
     pub fn reel(&mut self, range: &Range, look: &Look) -> Result<Reel, Text> {
-        // The survey only serves to reject a range that is empty, too far ahead or too busy.
-        self.survey(range)?;
+        // The survey rejects a range that is empty, too far ahead or too busy.
+        let glance_us = self.survey(range)?.glance_us;
         let shots = self.held_shots(range, look.layers);
         let mut frames = Vec::new();
         for (nth, shot) in shots.iter().enumerate() {
@@ -73,12 +74,13 @@ impl Clip {
             } else {
                 Some(self.film_between(shot, next, *range.end(), look))
             };
-            let moving = film.map(|film| sample(&film, nth)).unwrap_or_default();
+            let moving = film.map(|film| sample(&film, nth, glance_us)).unwrap_or_default();
             frames.push(Frame {
                 position: shot.pose,
                 shot: nth,
                 is_shot: true,
                 subtitle: None,
+                staging: Staging::default(),
                 delay_ms: hold_ms(shot, look, &moving),
             });
             frames.extend(moving);
@@ -141,6 +143,7 @@ impl Clip {
             focus: None,
             weight: Weight::TurningPoint,
             from: footage.moment_at(shot.at_us),
+            lead_us: shot.at_us,
             event: footage.moment_at(shot.at_us),
             rest: footage.moment_at(shot.pose.us.min(footage.end_us)),
             outdated: None,
@@ -169,7 +172,7 @@ impl Clip {
 }
 
 /// The frames of a film that follows the shot with this index. While nothing changes, one frame lasts longer.
-fn sample(film: &Film, shot: usize) -> Vec<Frame> {
+fn sample(film: &Film, shot: usize, glance_us: u64) -> Vec<Frame> {
     let mut frames: Vec<Frame> = Vec::new();
     let frame_us = FRAME_MS * 1_000;
     for nth in 0..=film.real_us().div_ceil(frame_us) {
@@ -177,13 +180,21 @@ fn sample(film: &Film, shot: usize) -> Vec<Frame> {
         let real_us = nth * frame_us;
         let position = film.position(real_us);
         let subtitle = film.subtitle(real_us.min(film.real_us().saturating_sub(1)));
+        let staging = film.staging(real_us);
+        let can_stay = |last: &Frame| {
+            let is_still = last.position == position && last.staging == staging;
+            let is_slow = (position.us.abs_diff(last.position.us) as f64) < SLOW_GLANCES_MAX * glance_us as f64;
+            last.subtitle == subtitle
+                && (is_still || (is_slow && last.delay_ms == FRAME_MS && real_us < film.real_us()))
+        };
         match frames.last_mut() {
-            Some(last) if (last.position, &last.subtitle) == (position, &subtitle) => last.delay_ms += FRAME_MS,
+            Some(last) if can_stay(last) => last.delay_ms += FRAME_MS,
             _ => frames.push(Frame {
                 position,
                 shot,
                 is_shot: false,
                 subtitle,
+                staging,
                 delay_ms: FRAME_MS,
             }),
         }

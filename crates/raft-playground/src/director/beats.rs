@@ -6,18 +6,17 @@
 mod narration;
 mod selection;
 
+use std::collections::BTreeSet;
+use std::ops::Range;
+
 use playground_model::example::Outline;
 use playground_model::{Focus, Layers};
-use playground_text::{Locale, Text};
-use playground_view::explain::happening::{Happening, Weight};
+use playground_text::{Locale, Text, beats as words};
+use playground_view::explain::happening::{Happening, Weight, What};
 use raft_sim::{Instant, Moment};
 
-use super::cue::Footage;
+use super::cue::{Footage, just_before};
 use super::flights;
-use super::reading::reading_us;
-
-/// The generated lines of a step take no longer than this to read.
-const READING_US_MAX: u64 = 19_000_000;
 
 /// A beat rests this far into the flight of the messages that it sends, where they are furthest from each other.
 const REQUEST_SHARE: f64 = 0.6;
@@ -32,8 +31,10 @@ pub(crate) struct Beat {
     pub(crate) text: Text,
     pub(crate) focus: Option<Focus>,
     pub(crate) weight: Weight,
-    /// Where the motion that leads to the event begins.
+    /// Where the line appears.
     pub(crate) from: Moment,
+    /// When the motion that leads to the event begins. Until then, the line waits for it.
+    pub(crate) lead_us: u64,
     /// The moment just after the event, or after the first of several like ones.
     pub(crate) event: Moment,
     /// Where the picture waits for the reader.
@@ -56,9 +57,11 @@ struct Draft {
     lead_us: u64,
     /// When the messages that the event sends are well on their way, if they are the thing to watch.
     sent_until_us: Option<u64>,
+    /// An author often sums up several happenings in one line.
+    is_authored: bool,
 }
 
-/// The beats of a film that tells a passage, up to a stop.
+/// The beats of a passage, up to its stop.
 pub(crate) fn of_passage(
     footage: &Footage,
     outline: &Outline,
@@ -66,32 +69,35 @@ pub(crate) fn of_passage(
     layers: Layers,
     locale: Locale,
 ) -> Vec<Beat> {
-    let drafts = if outline.narration.is_empty() {
-        generated_drafts(footage, &outline.awaited_steps, stop, layers, locale)
-    } else {
-        narration::drafts(footage, &outline.narration, stop, locale)
-    };
-    arrange(&drafts, footage, stop)
+    let mut drafts = narration::drafts(footage, &outline.narration, stop, locale);
+    if drafts.is_empty() {
+        let groups = selection::main_groups(footage, &outline.awaited_steps, stop, layers);
+        drafts.extend(groups.iter().map(|group| Draft::of(group, footage, layers)));
+    }
+    let mut beats = arrange(&drafts, footage, stop);
+    // No moment is without a line. An author's lines stay the only ones.
+    if let Some(first) = beats.first_mut() {
+        match of_wait(footage.from, first.from).filter(|_| !drafts[0].is_authored) {
+            Some(wait) => beats.insert(0, wait),
+            None => first.from = footage.from,
+        }
+    }
+    beats
 }
 
-/// As many of the main lines as there is time to read.
-fn generated_drafts(
-    footage: &Footage,
-    awaited_steps: &[u64],
-    stop: Moment,
-    layers: Layers,
-    locale: Locale,
-) -> Vec<Draft> {
-    let drafts_up_to = |count_max| -> Vec<Draft> {
-        let groups = selection::main_groups(footage, awaited_steps, stop, layers, count_max);
-        groups.iter().map(|group| Draft::of(group, footage, layers)).collect()
-    };
-    let can_be_read = |drafts: &Vec<Draft>| {
-        let total_us: u64 = drafts.iter().map(|draft| reading_us(&draft.text.text(locale))).sum();
-        total_us <= READING_US_MAX
-    };
-    let mut choices = (1..=selection::LINES_MAX).rev().map(drafts_up_to);
-    choices.find(can_be_read).unwrap_or_default()
+/// The beat for a time in which nothing gets a line; `None` unless time passes.
+pub(super) fn of_wait(from: Moment, stop: Moment) -> Option<Beat> {
+    let ms = (stop.at.since_us(from.at) + 500) / 1_000;
+    (ms > 0).then(|| Beat {
+        text: words::time_passes(ms),
+        focus: None,
+        weight: Weight::Routine,
+        from,
+        lead_us: from.at.0,
+        event: from,
+        rest: stop,
+        outdated: None,
+    })
 }
 
 /// A beat for everything that is more than a detail. The film keeps those that it has time for.
@@ -101,24 +107,41 @@ pub(crate) fn of_free_play(footage: &Footage, layers: Layers) -> Vec<Beat> {
     arrange(&drafts, footage, footage.moment_at(footage.end_us))
 }
 
-/// The moments just after the actions that change a server or a link, with like actions counted as one.
-pub(crate) fn poses(footage: &Footage, stop: Moment) -> Vec<Moment> {
-    let actions = footage
-        .happenings
+/// The moments just after the actions whose result would be gone before it is seen, such as a crash before an immediate
+/// restart. Like actions count as one.
+pub(super) fn poses(footage: &Footage, beats: &[Beat], stop: Moment) -> Vec<Moment> {
+    let happenings = footage.happenings_between(footage.from, stop);
+    let changes: Vec<&Happening> = happenings
         .iter()
-        .filter(|happening| happening.what.changes_cluster() && happening.moment <= stop);
-    let actions: Vec<&Happening> = actions.collect();
-    let groups = actions.chunk_by(|one, next| one.moment.at == next.moment.at && one.can_join(next));
-    groups.filter_map(|group| Some(group.last()?.moment)).collect()
+        .filter(|happening| happening.what.changes_state())
+        .collect();
+    let pose = |&[action, next]: &[&Happening; 2]| {
+        let is_fleeting = next.moment.at.since_us(action.moment.at) < footage.glance_us / 2 && !action.can_join(next);
+        let rests_between = beats
+            .iter()
+            .any(|beat| (action.moment..next.moment).contains(&beat.rest));
+        (action.what.changes_cluster() && is_fleeting && !rests_between).then_some(action.moment)
+    };
+    changes.array_windows().filter_map(pose).collect()
 }
 
 impl Draft {
-    /// The line about one or more like happenings.
+    /// The line about one or more like happenings, or about a whole write.
     fn of(group: &[&Happening], footage: &Footage, layers: Layers) -> Draft {
         let (first, last) = (group[0], group[group.len() - 1]);
         let mut joined = first.clone();
-        for later in &group[1..] {
+        for later in group[1..].iter().filter(|later| later.what.is_like(&first.what)) {
             joined.join(later);
+        }
+        let commit = group
+            .iter()
+            .rfind(|later| !first.what.commits_writes() && later.what.commits_writes());
+        if let Some(commit) = commit {
+            joined.what = match first.what {
+                What::Writes => What::WritesAndCommits,
+                _ => What::ReplicatesAndCommits,
+            };
+            joined.entries.clone_from(&commit.entries);
         }
         let Moment { at, .. } = first.moment;
         Draft {
@@ -128,8 +151,9 @@ impl Draft {
                 messages: Some(flights::related(&footage.flights, group).into()),
             },
             weight: joined.weight(),
-            before: just_before(first.moment),
-            event: first.moment,
+            before: footage.before_cause(first.moment),
+            event: commit.unwrap_or(&first).moment,
+            is_authored: false,
             last: last.moment,
             lead_us: if first.what.is_action() {
                 at.0
@@ -149,7 +173,7 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
     for (nth, draft) in drafts.iter().enumerate() {
         let next = drafts.get(nth + 1);
         let outdated = outdated_at(draft, footage);
-        let settled_us = draft.last.at.0 + (footage.glance_us as f64 * SETTLING_GLANCES) as u64;
+        let settled_us = settled_us(draft, footage, stop);
         let rest_us = draft
             .sent_until_us
             .unwrap_or_else(|| next.map_or(settled_us, |next| next.lead_us.min(settled_us)));
@@ -170,11 +194,17 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
             .fold(wanted, Moment::min)
             .max(draft.last)
             .max(earliest);
+        let lead = footage.moment_at(draft.lead_us).min(draft.before).max(earliest);
+        // The line is up during the wait for its event, unless something else happens then.
+        let wait = footage.happenings_between(earliest, lead);
+        let distraction = wait.iter().rfind(|other| distracts(other, draft));
+        let from = distraction.map_or(earliest, |distraction| distraction.moment);
         beats.push(Beat {
             text: draft.text.clone(),
-            focus: Some(draft.focus.clone()),
+            focus: Some(with_messages_until(&draft.focus, from.at.0..lead.at.0, footage)),
             weight: draft.weight,
-            from: footage.moment_at(draft.lead_us).min(draft.before).max(earliest),
+            from,
+            lead_us: lead.at.0,
             event: draft.event,
             rest,
             outdated,
@@ -182,6 +212,44 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
         earliest = rest;
     }
     beats
+}
+
+/// When a line's effect is in place. A fault shows in what follows, such as timers that run down, so its line also gets
+/// a third of the wait for the next happening.
+fn settled_us(draft: &Draft, footage: &Footage, stop: Moment) -> u64 {
+    let mut settling_us = (footage.glance_us as f64 * SETTLING_GLANCES) as u64;
+    let own = footage.happenings_between(draft.before, draft.last);
+    if own.iter().any(|happening| happening.what.changes_cluster()) {
+        let later = footage.happenings_between(draft.last, stop);
+        let next = later.iter().find(|later| later.weight() > Weight::Routine);
+        settling_us = settling_us.max(next.map_or(stop, |next| next.moment).at.since_us(draft.last.at) / 3);
+    }
+    draft.last.at.0 + settling_us
+}
+
+/// Whether a happening before a line's event would be mistaken for what the line is about.
+fn distracts(other: &Happening, draft: &Draft) -> bool {
+    let is_by_others = !other.who.iter().any(|&actor| draft.focus.names(actor));
+    let is_striking = other.weight() >= Weight::TurningPoint || (other.what.changes_state() && is_by_others);
+    other.what.changes_cluster() || (is_striking && !draft.is_authored)
+}
+
+/// Adds the broadcasts that arrive during a line's wait, when there is nothing else to look at.
+fn with_messages_until(focus: &Focus, wait_us: Range<u64>, footage: &Footage) -> Focus {
+    let flights = || footage.flights.iter();
+    let broadcasts: BTreeSet<_> = flights()
+        .filter(|flight| wait_us.start < flight.to_us && flight.to_us <= wait_us.end)
+        .map(|flight| (flight.sender, flight.from_us))
+        .collect();
+    let ended = flights().filter(|flight| broadcasts.contains(&(flight.sender, flight.from_us)));
+    let messages = focus
+        .messages
+        .as_ref()
+        .map(|own| own.iter().copied().chain(ended.map(|flight| flight.id)).collect());
+    Focus {
+        messages,
+        ..focus.clone()
+    }
 }
 
 /// What else happens at the instant of an action, such as an election that the script starts right after a crash.
@@ -208,6 +276,11 @@ fn lead_us(happening: Option<&Happening>, at: Instant, footage: &Footage) -> u64
 }
 
 fn sent_until_us(happening: &Happening, footage: &Footage) -> Option<u64> {
+    if matches!(happening.what, What::IsDropped { .. }) {
+        let dropped = flights::cause(&footage.flights, happening)?;
+        let lost_us = dropped.from_us + ((dropped.to_us - dropped.from_us) as f64 * REQUEST_SHARE) as u64;
+        return (lost_us > happening.moment.at.0).then_some(lost_us);
+    }
     // A lost message ends early, and should not cut short the flights of the others.
     let first = flights::sent(&footage.flights, happening).min_by_key(|flight| (flight.is_lost, flight.to_us))?;
     let share = if first.kind.is_reply() {
@@ -217,12 +290,4 @@ fn sent_until_us(happening: &Happening, footage: &Footage) -> Option<u64> {
     };
     let until_us = first.from_us + ((first.to_us - first.from_us) as f64 * share) as u64;
     Some(until_us.min(happening.moment.at.0 + FLIGHT_GLANCES_MAX * footage.glance_us))
-}
-
-/// The same time, but before the step that has led to `moment`.
-fn just_before(moment: Moment) -> Moment {
-    Moment {
-        step: moment.step.saturating_sub(1),
-        ..moment
-    }
 }

@@ -5,6 +5,7 @@ use playground_view::explain::happening::{Happening, What};
 use raft_sim::{Instant, Moment};
 
 use super::flights::Flight;
+use super::gesture::{Gesture, GestureKind};
 
 /// The cues of a stretch, and the time scales of its cluster.
 #[derive(Clone, Debug)]
@@ -15,6 +16,10 @@ pub struct Footage {
     pub happenings: Vec<Happening>,
     /// In the order in which they leave. A trace has none.
     pub flights: Vec<Flight>,
+    /// In order. A trace has none.
+    pub gestures: Vec<Gesture>,
+    /// Whether a write was committed before the stretch.
+    pub follows_commit: bool,
     /// Where the stretch begins. In a trace, only the times of moments mean anything.
     pub from: Moment,
     /// The time of each simulation step after `from`.
@@ -80,6 +85,41 @@ impl Footage {
         }
     }
 
+    /// The part between two moments.
+    pub(super) fn between(&self, from: Moment, to: Moment) -> Footage {
+        let mut part = self.clone();
+        part.follows_commit |= self
+            .happenings_between(self.from, from)
+            .iter()
+            .any(|earlier| earlier.what.commits_writes());
+        part.happenings = self.happenings_between(from, to).to_vec();
+        part.step_times_us = self
+            .step_times_us
+            .iter()
+            .copied()
+            .skip(from.step.saturating_sub(self.from.step) as usize)
+            .collect();
+        part.from = from;
+        part
+    }
+
+    /// The moment before the step that has led to `moment`, and before any commands that have forced it to time out.
+    pub(super) fn before_cause(&self, moment: Moment) -> Moment {
+        let mut before = just_before(moment);
+        for gesture in self.gestures.iter().rev() {
+            if gesture.moment == before && matches!(gesture.kind, GestureKind::Timeout { .. }) {
+                before = just_before(before);
+            }
+        }
+        before
+    }
+
+    /// The happenings after `from`, up to and including `to`.
+    pub(super) fn happenings_between(&self, from: Moment, to: Moment) -> &[Happening] {
+        let later = self.happenings_after(from);
+        &later[..later.partition_point(|happening| happening.moment <= to)]
+    }
+
     pub(super) fn time_of_step(&self, step: u64) -> Option<Instant> {
         let index = usize::try_from(step.checked_sub(self.from.step + 1)?).ok()?;
         self.step_times_us.get(index).copied().map(Instant)
@@ -112,5 +152,13 @@ impl Footage {
             }
         }
         us + self.glance_us
+    }
+}
+
+/// The same time, but before the step that has led to `moment`.
+pub(super) fn just_before(moment: Moment) -> Moment {
+    Moment {
+        step: moment.step.saturating_sub(1),
+        ..moment
     }
 }

@@ -1,24 +1,22 @@
 //! A film says which moment and which line are on screen at each real time. It is plain data.
 //!
-//! In a [passage](Film::of_passage), the picture waits for the lines. In [free play](Film::of_free_play), it never waits,
-//! and the lines that there is no time to read are left out.
+//! In a [passage](Film::of_passage), the picture waits for the lines. In [free play](Film::of_free_play), it never
+//! waits, and the lines that there is no time to read are left out.
 
-use playground_model::Subtitle;
-use playground_text::{Locale, Text};
+mod passage;
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use playground_model::{Staging, Subtitle};
+use playground_text::Text;
 use raft_sim::Moment;
 
 use super::beats::Beat;
+use super::gesture::Gesture;
 use super::pace::Pace;
-use super::reading::reading_us;
+pub(super) use passage::{GESTURE_US, NOTICE_US, REST_US};
 
-/// A line appears at least this long before its event, so that the eye can find the subject.
-const NOTICE_US: u64 = 400_000;
-/// The result of an action or an event is on screen for at least this long.
-const POSE_US: u64 = 700_000;
-/// A step stands still for no more actions than this, apart from those that have a line.
-const POSES_MAX: usize = 8;
-/// A line would only flicker if it turned gray for a shorter gap than this, so it stays until the next one.
-const GAP_US_MIN: u64 = 700_000;
 /// In free play, a line stays for at least this long, and for no longer than `STALE_US`.
 pub(super) const GLIMPSE_US: u64 = 1_100_000;
 const STALE_US: u64 = 3_000_000;
@@ -51,6 +49,9 @@ pub(crate) struct Film {
     pace: Pace,
     holds: Vec<Hold>,
     lines: Vec<Line>,
+    gestures: Vec<TimedGesture>,
+    /// The cluster times of the start, the holds and the stop.
+    rests_us: Rc<[u64]>,
     /// Where a passage ends.
     stop: Option<Moment>,
 }
@@ -64,6 +65,14 @@ struct Hold {
     lasts_us: u64,
 }
 
+#[derive(Clone, Debug)]
+struct TimedGesture {
+    gesture: Gesture,
+    /// When it appears, which can be before it moves.
+    from_us: u64,
+    moves: Range<u64>,
+}
+
 /// A beat's time on screen. It ends when the next line begins.
 #[derive(Clone, Debug)]
 pub(super) struct Line {
@@ -71,62 +80,11 @@ pub(super) struct Line {
     /// Negative if the line was taken over from the previous film.
     from_us: i64,
     past_us: i64,
+    /// In a passage, when the picture moves on from the beat's rest.
+    end_us: u64,
 }
 
 impl Film {
-    /// Adds to a pace the holds that the reader needs for each beat, and for each of the `poses`.
-    pub(super) fn of_passage(pace: Pace, beats: &[Beat], poses: &[Moment], stop: Moment, locale: Locale) -> Film {
-        let mut film = Film {
-            pace,
-            stop: Some(stop),
-            ..Film::default()
-        };
-        let mut poses = poses.iter().copied().take(POSES_MAX).peekable();
-        let mut previous_end_us = 0;
-        for beat in beats {
-            while let Some(pose) = poses.next_if(|&pose| pose <= beat.from) {
-                film.hold(pose, POSE_US);
-            }
-            let mut from_us = film.arrival_us(beat.from);
-            if from_us < previous_end_us + GAP_US_MIN && film.holds_us_since(previous_end_us) == 0 {
-                let is_still_true = |line: &&mut Line| line.beat.outdated.is_none_or(|moment| moment > beat.from);
-                match film.lines.last_mut().filter(is_still_true) {
-                    Some(previous) => previous.past_us = from_us.cast_signed(),
-                    None if from_us < previous_end_us + NOTICE_US => from_us = previous_end_us,
-                    None => {}
-                }
-            }
-            if beat.from < beat.event {
-                film.hold(
-                    beat.from,
-                    (from_us + NOTICE_US).saturating_sub(film.arrival_us(beat.event)),
-                );
-            }
-
-            let seen_us = film.arrival_us(beat.event) + POSE_US;
-            while let Some(pose) = poses.next_if(|&pose| pose <= beat.rest) {
-                film.hold(pose, POSE_US);
-            }
-            let read_us = from_us + reading_us(&beat.text.text(locale));
-            film.hold(
-                beat.rest,
-                read_us.max(seen_us).saturating_sub(film.arrival_us(beat.rest)),
-            );
-
-            previous_end_us = film.arrival_us(beat.rest);
-            film.lines.push(Line {
-                beat: beat.clone(),
-                from_us: from_us.cast_signed(),
-                past_us: previous_end_us.cast_signed(),
-            });
-        }
-        // The picture stays at the stop anyway.
-        for pose in poses.filter(|&pose| pose < stop) {
-            film.hold(pose, POSE_US);
-        }
-        film
-    }
-
     /// Shows each line as its event happens: the user can step in, so nothing is announced. `current` is the line on
     /// screen, from [`Film::line_to_carry`].
     pub(super) fn of_free_play(pace: Pace, beats: Vec<Beat>, current: Option<Line>) -> Film {
@@ -146,8 +104,9 @@ impl Film {
             }
             lines.push(Line {
                 past_us: beat.outdated.map_or(i64::MAX, real_us),
-                beat: Beat { focus: None, ..beat },
+                beat,
                 from_us,
+                end_us: 0,
             });
         }
         Film {
@@ -157,15 +116,6 @@ impl Film {
         }
     }
 
-    /// Holds the picture at a moment, which must not be before any earlier hold's.
-    fn hold(&mut self, moment: Moment, lasts_us: u64) {
-        self.holds.push(Hold {
-            moment,
-            pace_us: self.pace.real_us_at(moment.at.0),
-            lasts_us,
-        });
-    }
-
     /// The real time at a moment, after all the holds so far.
     fn arrival_us(&self, moment: Moment) -> u64 {
         self.pace.real_us_at(moment.at.0) + self.held_us()
@@ -173,12 +123,6 @@ impl Film {
 
     fn held_us(&self) -> u64 {
         self.holds.iter().map(|hold| hold.lasts_us).sum()
-    }
-
-    /// How long the picture stands still after a real time.
-    fn holds_us_since(&self, real_us: u64) -> u64 {
-        let last_end_us = self.holds.last().map_or(0, |hold| hold.pace_us + self.held_us());
-        last_end_us.saturating_sub(real_us)
     }
 
     /// How long the film plays.
@@ -216,7 +160,7 @@ impl Film {
     }
 
     /// The index of the beat whose line is on screen.
-    fn line_index(&self, real_us: u64) -> Option<usize> {
+    pub(crate) fn line_index(&self, real_us: u64) -> Option<usize> {
         let real_us = real_us.cast_signed();
         let index = self.lines.iter().rposition(|line| line.from_us <= real_us)?;
         let is_stale = self.stop.is_none() && real_us >= self.lines[index].from_us + STALE_US.cast_signed();
@@ -224,23 +168,36 @@ impl Film {
     }
 
     pub(crate) fn subtitle(&self, real_us: u64) -> Option<Subtitle> {
-        let Line { beat, past_us, .. } = &self.lines[self.line_index(real_us)?];
+        let Line {
+            beat, past_us, end_us, ..
+        } = &self.lines[self.line_index(real_us)?];
         let is_past = real_us.cast_signed() >= *past_us;
         Some(Subtitle {
             text: beat.text.clone(),
             is_past,
-            focus: if is_past { None } else { beat.focus.clone() },
+            focus: if real_us < *end_us { beat.focus.clone() } else { None },
         })
     }
 
-    /// The lines that have come before the one on screen.
-    pub(super) fn earlier_lines(&self, real_us: u64) -> impl Iterator<Item = &Text> {
-        let begun = self.lines.partition_point(|line| line.from_us <= real_us.cast_signed());
-        let is_on_screen = self.line_index(real_us).is_some();
-        self.lines().take(begun - usize::from(is_on_screen))
+    pub(crate) fn staging(&self, real_us: u64) -> Staging {
+        let mut staging = Staging {
+            rests_us: Rc::clone(&self.rests_us),
+            ..Staging::default()
+        };
+        for TimedGesture {
+            gesture,
+            from_us,
+            moves,
+        } in &self.gestures
+        {
+            if (*from_us..moves.end).contains(&real_us) {
+                gesture.stage(real_us, moves, &mut staging);
+            }
+        }
+        staging
     }
 
-    pub(super) fn lines(&self) -> impl Iterator<Item = &Text> {
+    pub(crate) fn texts(&self) -> impl Iterator<Item = &Text> {
         self.lines.iter().map(|line| &line.beat.text)
     }
 
@@ -249,12 +206,10 @@ impl Film {
         let line = &self.lines[self.line_index(real_us)?];
         let real_us = real_us.cast_signed();
         Some(Line {
-            beat: Beat {
-                focus: None,
-                ..line.beat.clone()
-            },
+            beat: line.beat.clone(),
             from_us: line.from_us - real_us,
             past_us: line.past_us.saturating_sub(real_us),
+            end_us: 0,
         })
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the messages that belong to a happening: those that bring it about, and those that it sends.
 
 use playground_model::{Actor, MessageKind};
-use playground_view::explain::happening::Happening;
+use playground_view::explain::happening::{Happening, What};
 
 /// A message's whole way, in a simulated cluster.
 #[derive(Clone, Debug)]
@@ -24,10 +24,21 @@ pub(super) fn cause<'a>(flights: &'a [Flight], happening: &Happening) -> Option<
 
 /// The messages that a happening sends, if they are the thing to watch.
 pub(super) fn sent<'a>(flights: &'a [Flight], happening: &Happening) -> impl Iterator<Item = &'a Flight> {
-    let step = happening.what.is_about_sending().then_some(happening.moment.step);
-    flights
-        .iter()
-        .filter(move |flight| step.is_some() && flight.decided_at_step == step)
+    let own_step = Some(happening.moment.step);
+    let mut sent: Vec<&Flight> = Vec::new();
+    if happening.what.is_about_sending() {
+        sent.extend(flights.iter().filter(|flight| flight.decided_at_step == own_step));
+    }
+    if happening.what == What::Replicates && sent.is_empty() {
+        // A new leader sends a follower nothing more until its first request has been answered.
+        for flight in flights.iter().filter(|flight| flight.decided_at_step > own_step) {
+            let is_copy = matches!(flight.kind, MessageKind::Entries(_)) && happening.who == [flight.sender];
+            if is_copy && sent.iter().all(|earlier| earlier.receiver != flight.receiver) {
+                sent.push(flight);
+            }
+        }
+    }
+    sent.into_iter()
 }
 
 /// The IDs of all the messages that belong to some happenings. With a cause come the rest of its broadcast, or the

@@ -4,8 +4,8 @@
 //! 2. `beats` chooses the lines, and gives each a stretch of moments.
 //! 3. `attention` gives each cue, and each wait between two cues, its time on screen.
 //! 4. `pace` joins those times into a `Pace` whose speed changes smoothly.
-//! 5. `film` adds the lines to the pace, and holds the picture until they can have been read. `timing` sets
-//!    the limits on a passage's length.
+//! 5. `timing` slows the motion under each line of a passage to the time that the line takes to read.
+//! 6. `film` adds the lines, the rests and the gestures to the pace.
 //!
 //! A *passage* is the way to an example's stop or to a goal of the embedding page. Everything else is *free play*.
 //! Real time is in seconds unless a name says otherwise, and cluster time is in microseconds.
@@ -15,26 +15,27 @@ pub(crate) mod beats;
 mod cue;
 mod film;
 mod flights;
+mod gesture;
 mod pace;
-mod reading;
+mod reading_time;
 pub(crate) mod scout;
 mod timing;
 
 use playground_model::example::Outline;
 use playground_model::{Layers, Subtitle};
-use playground_text::{Locale, Text};
+use playground_text::Locale;
 use raft_sim::Moment;
 
 pub use cue::{Cue, Footage, Sight};
 pub(crate) use film::Film;
 pub use film::Position;
 pub use flights::Flight;
-pub use reading::reading_us;
-pub(crate) use timing::tell;
+pub use reading_time::reading_us;
+pub(crate) use timing::{film_of, tell};
 
 use attention::Attention;
 use beats::Beat;
-use pace::{Demand, Pace};
+use pace::{Budget, Demand, Fitting, Pace};
 
 /// The longest that the way to a stop may take in free play.
 const SECONDS_TO_STOP_MAX: f64 = 12.0;
@@ -57,7 +58,8 @@ pub(crate) struct Brief {
     pub(crate) constant_speed: Option<f64>,
 }
 
-/// Plays a film, and plans another whenever it runs out or no longer applies.
+/// Plays the films that never wait for a line: free play, and anything at a constant speed. It plans another whenever
+/// one runs out or no longer applies.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Director {
     brief: Option<Brief>,
@@ -79,7 +81,7 @@ impl Director {
         look_ahead: impl FnOnce(Option<u64>) -> Footage,
     ) {
         let is_on_course = brief.constant_speed.is_some() || now_us <= self.film.position(self.played_us).us;
-        let is_over = self.played_us >= self.film.real_us() && self.passage_stop().is_none();
+        let is_over = self.played_us >= self.film.real_us();
         let is_used_up = is_over || self.review_us.is_some_and(|us| now_us >= us);
         if is_on_course && self.brief == Some(brief) && !is_used_up {
             return;
@@ -94,13 +96,7 @@ impl Director {
         footage.cues.sort_by_key(|cue| cue.from_us);
 
         self.review_us = None;
-        self.film = match brief.stop {
-            Some(stop) if brief.is_passage && brief.constant_speed.is_none() => {
-                let beats = beats::of_passage(&footage, outline, stop, brief.layers, brief.locale);
-                tell(&footage, &beats, stop, brief.layers, brief.locale)
-            }
-            _ => self.plan_free_play(&footage, brief, outline),
-        };
+        self.film = self.plan_free_play(&footage, brief, outline);
         self.played_us = 0;
         self.cues = footage.cues;
         self.brief = Some(brief);
@@ -128,7 +124,7 @@ impl Director {
                     to_us,
                     seconds: SECONDS_TO_STOP_MAX,
                 };
-                Pace::within(&demands, &[], from_us, to_us, &[limit])
+                Fitting::new(&demands, &[], from_us..to_us).meet(&[Budget::AtMost(limit)])
             }
             (None, None) => {
                 let speed = self.film.pace().speed(self.played_us);
@@ -146,37 +142,13 @@ impl Director {
         self.film.position(self.played_us)
     }
 
-    /// Goes to the end of the film at once.
-    pub(crate) fn finish(&mut self) {
-        self.played_us = self.film.real_us();
-    }
-
     /// Keeps the lines in step with playback at a constant speed, which has its own clock.
     pub(crate) fn follow(&mut self, now_us: u64) {
         self.played_us = self.film.pace().real_us_at(now_us);
     }
 
-    /// The stop at which playback must not pause yet, because its passage's last line is still being read.
-    pub(crate) fn withheld_stop(&self) -> Option<Moment> {
-        self.passage_stop().filter(|_| self.played_us < self.film.real_us())
-    }
-
-    fn passage_stop(&self) -> Option<Moment> {
-        self.brief
-            .filter(|brief| brief.is_passage && brief.constant_speed.is_none())?
-            .stop
-    }
-
     pub(crate) fn subtitle(&self) -> Option<Subtitle> {
         self.film.subtitle(self.played_us)
-    }
-
-    pub(crate) fn earlier_lines(&self) -> Vec<Text> {
-        self.film.earlier_lines(self.played_us).cloned().collect()
-    }
-
-    pub(crate) fn all_lines(&self) -> Vec<Text> {
-        self.film.lines().cloned().collect()
     }
 }
 

@@ -3,6 +3,8 @@
 //! Each [`Demand`] is a speed limit on a stretch of cluster time. Like a train, playback goes as fast as the limits
 //! allow, brakes ahead of a slow stretch and gathers speed after it. A speed is cluster time per second.
 
+use std::ops::Range;
+
 /// The real time between two samples.
 const TICK_US: u64 = 10_000;
 const TICK_SECONDS: f64 = TICK_US as f64 / 1e6;
@@ -19,7 +21,22 @@ pub(super) struct Demand {
     pub(super) seconds: f64,
 }
 
+/// How long a stretch of cluster time lasts on screen, whatever the demands in it add up to.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Budget {
+    AtMost(Demand),
+    Exactly(Demand),
+}
+
 impl Demand {
+    pub(super) fn new(from_us: u64, to_us: u64, seconds: f64) -> Demand {
+        Demand {
+            from_us,
+            to_us,
+            seconds,
+        }
+    }
+
     pub(super) fn at_speed(from_us: u64, to_us: u64, speed: f64) -> Demand {
         let seconds = to_us.saturating_sub(from_us) as f64 / speed;
         Demand {
@@ -83,28 +100,9 @@ impl Pace {
         Pace { times_us }
     }
 
-    /// Like [`Pace::new`], but plays each of the `limits` evenly faster if it would take longer than its seconds.
-    /// That does not apply to the `brakes`.
-    pub(super) fn within(demands: &[Demand], brakes: &[Demand], from_us: u64, to_us: u64, limits: &[Demand]) -> Pace {
-        /// Changes of speed take time too, so a speedup achieves less than its factor and has to be corrected.
-        const ROUNDS: usize = 4;
-        let mut speedups: Vec<(Demand, f64)> = limits.iter().map(|&limit| (limit, 1.0)).collect();
-        let mut pace = Pace::of_stretches(stretches(demands, &speedups, brakes), from_us, to_us, None);
-        for _ in 0..ROUNDS {
-            let mut is_too_long = false;
-            for (limit, speedup) in &mut speedups {
-                let seconds = (pace.real_us_at(limit.to_us) - pace.real_us_at(limit.from_us)) as f64 / 1e6;
-                if seconds > 1.05 * limit.seconds {
-                    *speedup *= (seconds / limit.seconds).powf(1.25);
-                    is_too_long = true;
-                }
-            }
-            if !is_too_long {
-                break;
-            }
-            pace = Pace::of_stretches(stretches(demands, &speedups, brakes), from_us, to_us, None);
-        }
-        pace
+    /// The real time between two cluster times.
+    pub(super) fn seconds_between(&self, from_us: u64, to_us: u64) -> f64 {
+        self.real_us_at(to_us).saturating_sub(self.real_us_at(from_us)) as f64 / 1e6
     }
 
     /// How long the plan plays.
@@ -141,6 +139,61 @@ impl Pace {
             Some([before, after, ..]) => before + (after - before) * (real_us % TICK_US) as f64 / TICK_US as f64,
             _ => self.times_us.last().copied().unwrap_or_default(),
         }
+    }
+}
+
+/// Finds a pace that meets budgets, by playing the stretch of each one evenly faster or slower.
+pub(super) struct Fitting<'a> {
+    demands: &'a [Demand],
+    /// Demands that no budget overrides.
+    brakes: &'a [Demand],
+    whole_us: Range<u64>,
+    speedups: Vec<(Demand, f64)>,
+}
+
+impl<'a> Fitting<'a> {
+    pub(super) fn new(demands: &'a [Demand], brakes: &'a [Demand], whole_us: Range<u64>) -> Fitting<'a> {
+        Fitting {
+            demands,
+            brakes,
+            whole_us,
+            speedups: Vec::new(),
+        }
+    }
+
+    /// Starts from the pace of the previous call, whose budgets may then no longer be met.
+    pub(super) fn meet(&mut self, budgets: &[Budget]) -> Pace {
+        /// Changes of speed take time too, so a speedup achieves less than its factor and has to be corrected.
+        const ROUNDS: usize = 5;
+        let first = self.speedups.len();
+        self.speedups.extend(
+            budgets
+                .iter()
+                .map(|&(Budget::AtMost(time) | Budget::Exactly(time))| (time, 1.0)),
+        );
+        let mut pace = self.pace();
+        for _ in 0..ROUNDS {
+            let mut is_corrected = false;
+            for (budget, (time, speedup)) in budgets.iter().zip(&mut self.speedups[first..]) {
+                let ratio = pace.seconds_between(time.from_us, time.to_us) / time.seconds;
+                *speedup *= match budget {
+                    Budget::AtMost(_) if ratio > 1.05 => ratio.powf(1.25),
+                    Budget::Exactly(_) if ratio > 0.0 && (ratio - 1.0).abs() > 0.03 => ratio,
+                    _ => continue,
+                };
+                is_corrected = true;
+            }
+            if !is_corrected {
+                break;
+            }
+            pace = self.pace();
+        }
+        pace
+    }
+
+    fn pace(&self) -> Pace {
+        let stretches = stretches(self.demands, &self.speedups, self.brakes);
+        Pace::of_stretches(stretches, self.whole_us.start, self.whole_us.end, None)
     }
 }
 

@@ -7,10 +7,11 @@ use playground_view::explain::happening::Happening;
 use playground_view::explain::story::{Narrator, StoryLine};
 use playground_view::{confirms_nothing, kind_of, role};
 use raft_core::{NodeId, Reason, Seq};
-use raft_sim::{Client, Event, EventKind, InFlight, MessageId, Packet, Timeline, World};
+use raft_sim::{Client, Event, EventKind, InFlight, MessageId, Packet, Server, Timeline, World};
 
 use super::cue::{Cue, Footage, Sight};
 use super::flights::Flight;
+use super::gesture::GestureFinder;
 
 pub(crate) const GLANCE_US: u64 = 12_000;
 /// The time between two heartbeats of a quiet cluster. The default cluster is then 25 times slower than real time.
@@ -63,6 +64,7 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
 
     let mut happenings = actions.happenings;
     let mut step_times_us = Vec::new();
+    let mut finder = GestureFinder::new(timeline);
     let mut copy = timeline.fork();
     let mut narrator = Narrator::new(&copy);
     while copy.next_step_at().is_some_and(|at| at.0 <= end_us) {
@@ -75,7 +77,10 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
         step_times_us.push(copy.world().now().0);
         happenings.extend(narrator.happening(&copy));
         narrator.update(&copy);
-        scout.add_step(&copy, &narrator);
+        let events = copy.events();
+        let events = &events[events.partition_point(|event| event.step < copy.world().steps())..];
+        scout.add_step(&copy, events, &narrator);
+        finder.add_step(&copy, events);
     }
 
     // A caption may be about a retry that is still on its way.
@@ -93,6 +98,12 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
         cues: scout.cues,
         happenings,
         flights: scout.flights.into_values().collect(),
+        gestures: finder.gestures,
+        follows_commit: world
+            .servers()
+            .iter()
+            .filter_map(Server::state)
+            .any(|state| state.iter().next().is_some()),
         from: timeline.moment(),
         step_times_us,
         end_us,
@@ -113,11 +124,9 @@ struct Scout {
 
 impl Scout {
     /// Adds the cues of the step that has just been taken.
-    fn add_step(&mut self, timeline: &Timeline, narrator: &Narrator) {
+    fn add_step(&mut self, timeline: &Timeline, events: &[Event], narrator: &Narrator) {
         let world = timeline.world();
         let now_us = world.now().0;
-        let events = timeline.events();
-        let events = &events[events.partition_point(|event| event.step < world.steps())..];
 
         // A loss is seen on the message itself, and a cut link repeats it at every heartbeat. So it is with retries.
         let lines = narrator.lines_of_step(world.steps());

@@ -51,7 +51,7 @@ impl LinkTarget {
                 // Link to the last caption reached, or to the first if none has been. The exact time is added unless
                 // the example is at a stop or playing toward the next one.
                 let stop_number = open.reached.max(1);
-                let needs_time = !open.is_at_stop && !open.is_running;
+                let needs_time = !(open.is_at_stop || open.is_running && session.is_playing());
                 let us = needs_time.then(|| session.now_us());
                 return LinkTarget::Example { id, stop_number, us };
             }

@@ -4,7 +4,7 @@
 //! the rule on. The forward key goes through:
 //!
 //! ```text
-//! the example's captions -> the variant's captions -> the next example
+//! the example's lines and captions -> the variant's -> the next example
 //! ```
 //!
 //! In a lesson, the next moment takes the place of the next example. A moment in an example lasts until the example
@@ -190,7 +190,7 @@ impl Remote<'_> {
         if may_continue && *reached < example.stops.len() {
             return Some(NextCaption {
                 target: LinkTarget::at_stop(&example.id, reached + 1),
-                navigation: Navigation::Act(Action::NextStop),
+                navigation: Navigation::Act(Action::NextLine),
             });
         }
         let with_rule = example.with_rule.clone()?;
@@ -200,8 +200,8 @@ impl Remote<'_> {
         })
     }
 
-    /// Navigates to the previous caption. `moment_start` is the example and stop at which the lesson's current moment
-    /// begins, and the key never goes back beyond it.
+    /// Navigates to the previous line or caption. `moment_start` is the example and stop at which the lesson's current
+    /// moment begins, and the key never goes back beyond it.
     fn previous_caption(&self, moment_start: Option<(&Rc<str>, usize)>) -> Option<Navigation> {
         let open = self.steppable_example()?;
         let (first_number, moment_begins_here) = match moment_start {
@@ -209,14 +209,13 @@ impl Remote<'_> {
             _ => (1, false),
         };
 
-        // On the way to the next caption, going back returns to the caption that was just left.
-        let stop_number = if open.is_running {
-            open.reached
-        } else {
-            open.reached.saturating_sub(1)
-        };
-        if stop_number >= first_number {
-            return Some(Navigation::seek_stop_number(stop_number));
+        let stop_number = open.previous_number();
+        let has_earlier_line = self
+            .session
+            .lines()
+            .is_some_and(|lines| lines.can_go_back() && (lines.current.is_some() || !moment_begins_here));
+        if stop_number >= first_number || has_earlier_line {
+            return Some(Navigation::Act(Action::PreviousLine));
         }
         if moment_begins_here {
             return None;

@@ -156,7 +156,7 @@ fn target_and_experiment(session: &Session, scene: &Scene) -> (Option<LinkTarget
         Some(open) if !open.is_attempt() => {
             // `reached` counts the captions shown so far. The time before the first one belongs to step 1.
             let target = LinkTarget::at_stop(&open.example.id, open.reached.max(1));
-            let has_moved_on = !open.is_at_stop && !open.is_running;
+            let has_moved_on = !(open.is_at_stop || open.is_running && scene.playing);
             (Some(target), has_moved_on.then(|| session.code().into()))
         }
         // The link to a plain cluster or to an attempt at a puzzle already contains the history.

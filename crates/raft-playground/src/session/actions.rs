@@ -32,7 +32,11 @@ impl Session {
         let leader_before = self.world().leader();
         let changes_cluster = action.changes_cluster();
         self.dispatch(action);
-        self.in_example(ActiveExample::follow_cursor);
+        let cursor = self.timeline().moment();
+        let is_in_film = self
+            .paced_screening()
+            .is_some_and(|screening| screening.is_under_way_at(cursor));
+        self.in_example(|open, bench| open.follow_cursor(is_in_film, bench));
         self.questions.close_if_outdated(&self.bench);
         // The tour and the puzzles have questions of their own.
         if !self.example.open().is_some_and(ActiveExample::has_task) {
@@ -50,6 +54,19 @@ impl Session {
     fn begin_action(&mut self, action: &Action) {
         self.feedback = Feedback::None;
         self.bench.begin_action(action);
+        if matches!(
+            action,
+            Action::NextLine
+                | Action::PreviousLine
+                | Action::GoToLine(_)
+                | Action::Forward
+                | Action::Backward
+                | Action::SkipToStop
+        ) {
+            self.update_screening();
+        }
+        self.reading
+            .begin_action(action, self.timeline().moment(), self.stop_condition.is_waiting());
         if let Some(attempt) = self.example.attempt_mut()
             && (action.changes_cluster() || action.moves_time())
         {
@@ -68,7 +85,11 @@ impl Session {
         match action {
             // Playback
             Action::Pause => self.bench.playhead.pause(),
-            Action::TogglePlay if self.is_playing() => self.bench.playhead.pause(),
+            Action::TogglePlay if self.is_playing() => {
+                self.reading.waits |= self.has_next_line();
+                self.bench.playhead.pause();
+            }
+            Action::Resume => self.resume(),
             Action::Play | Action::TogglePlay => self.play(),
             Action::Slower
             | Action::Faster
@@ -77,8 +98,16 @@ impl Session {
             | Action::ToggleConstantSpeed => self.bench.playhead.playback.change_speed(&action),
 
             // The cursor
-            Action::Forward if self.has_next_stop() => self.in_example(ActiveExample::run_to_next_stop),
-            Action::Backward if self.has_previous_stop() => self.in_example(ActiveExample::go_to_previous_stop),
+            Action::Forward if self.has_next_stop() || self.has_next_line() => self.next_line(),
+            // Like Next, a remote goes no further than the embedding page's goal.
+            Action::Forward
+                if self
+                    .lines()
+                    .is_some_and(|lines| lines.lead_to_goal && lines.are_steppable) => {}
+            Action::Backward if self.has_lines_or_previous_stop() => self.previous_line(),
+            Action::NextLine => self.next_line(),
+            Action::PreviousLine => self.previous_line(),
+            Action::GoToLine(line) => self.go_to_line(line),
             Action::StepForward | Action::Forward => self.bench.step_forward(self.on_violation()),
             Action::StepBack | Action::Backward => self.bench.playhead.step_back(),
             Action::SeekTo { us } => self.bench.playhead.seek_to(us),
@@ -152,7 +181,10 @@ impl Session {
             Action::LeaveExample => self.in_example(ActiveExample::leave),
             Action::OpenProof(code) => self.in_example(|open, bench| open.open_proof(code, bench)),
             Action::ShowAnswer(question) => self.in_example(|open, _| open.show_answer(question)),
-            Action::TranslateExample(example) => self.in_example(|open, _| open.translate(example)),
+            Action::TranslateExample(example) => {
+                self.in_example(|open, _| open.translate(example));
+                self.translate_screening();
+            }
             Action::Reply(input) => self.handle_exercise_input(input),
 
             // New clusters
@@ -208,9 +240,10 @@ impl Session {
         example.is_some_and(|open| open.has_next_stop(self.timeline()))
     }
 
-    fn has_previous_stop(&self) -> bool {
+    fn has_lines_or_previous_stop(&self) -> bool {
         let example = self.example.open();
         example.is_some_and(|open| open.has_previous_stop(self.timeline()))
+            || self.lines().is_some_and(|lines| lines.are_steppable)
     }
 
     /// Lets the open example, if there is one, act on the workbench.

@@ -14,6 +14,7 @@
 //! │   ├── FirstSteps       the checklist for new users
 //! │   └── SceneCache       the latest scenes
 //! ├── ExampleState         the open example, tour or puzzle, which drives the workbench
+//! ├── Reading              the film of the way to a caption or a goal, and the reader's place in it
 //! ├── Home                 the user's own cluster while an example is open
 //! ├── Questions            "What happens next?" after a command
 //! └── StopCondition        the goal that the embedding page waits for
@@ -38,9 +39,11 @@ mod player;
 mod playhead;
 mod playing;
 mod questions;
+mod reading;
 mod requests;
 mod scene_cache;
 mod scenes;
+mod screening;
 mod selection;
 mod sequence_panel;
 mod sharing;
@@ -83,6 +86,7 @@ use playground_view::{latest_kinds, lights};
 
 use example::ExampleState;
 use questions::Questions;
+use reading::Reading;
 use stop_condition::StopCondition;
 use workbench::Workbench;
 
@@ -95,6 +99,8 @@ pub struct Session {
     home: Option<Box<Home>>,
     questions: Questions,
     stop_condition: StopCondition,
+    reading: Reading,
+    has_reduced_motion: bool,
     feedback: Feedback,
     /// Whether the sequence diagram is visible. It is not computed while it is hidden.
     shows_sequence: bool,
@@ -157,6 +163,8 @@ impl Session {
             home: None,
             questions: Questions::Off,
             stop_condition: StopCondition::Nothing,
+            reading: Reading::default(),
+            has_reduced_motion: false,
             feedback: Feedback::None,
             shows_sequence: false,
             shows_first_steps: false,

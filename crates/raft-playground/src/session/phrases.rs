@@ -41,8 +41,11 @@ impl Session {
             self.now_us() + EXPECT_US_MAX,
         );
         self.stop_condition = StopCondition::Goal(Box::new(judge), expected);
-        if expected.is_some() && self.bench.playhead.playback.is_paced() {
-            self.bench.playhead.rewind_unreported_commands();
+        if let Some(expected) = expected {
+            if self.bench.playhead.playback.is_paced() {
+                self.bench.playhead.rewind_unreported_commands();
+            }
+            self.reading.add_goal(self.timeline().moment(), expected);
             self.bench.scenes.invalidate_all();
         }
         Ok(())
@@ -59,9 +62,11 @@ impl Session {
         Ok(())
     }
 
-    /// Cancels [`Session::stop_when`].
+    /// Cancels [`Session::stop_when`], and lets films play by themselves again.
     pub fn forget_stop(&mut self) {
         self.stop_condition = StopCondition::Nothing;
+        self.reading.forget_goals();
+        self.bench.scenes.invalidate_all();
     }
 
     /// How the wait for a goal ended, if it has ended since the last call.

@@ -123,17 +123,20 @@ impl Playback {
     /// The remainder carries over to the next frame, so the total does not depend on the frame rate: at a slowdown of
     /// 25,000, 16,667 µs become 666 µs, and 17 µs are left over.
     pub(crate) fn advance(&mut self, now_us: u64, elapsed_us: u64) -> Position {
-        let elapsed_us = elapsed_us.min(CATCH_UP_US_MAX);
         if self.is_paced {
-            return self
-                .director
-                .advance(elapsed_us * SLOWDOWN_MILLI_DEFAULT / self.slowdown_milli);
+            return self.director.advance(self.film_us(elapsed_us));
         }
+        let elapsed_us = elapsed_us.min(CATCH_UP_US_MAX);
         let due_milli = self.remainder_milli + elapsed_us * 1_000;
         self.remainder_milli = due_milli % self.slowdown_milli;
         let to_us = now_us + due_milli / self.slowdown_milli;
         self.director.follow(to_us);
         Position::at(to_us)
+    }
+
+    /// How much of a film plays in a frame.
+    pub(crate) fn film_us(&self, elapsed_us: u64) -> u64 {
+        elapsed_us.min(CATCH_UP_US_MAX) * SLOWDOWN_MILLI_DEFAULT / self.slowdown_milli
     }
 
     /// Begins afresh, because the cursor has jumped or the history has changed.

@@ -61,7 +61,8 @@ pub trait Player {
     fn look_ahead(&self, until_us: u64) -> Footage;
 
     /// Sets what the reader can see and read, so that hidden messages take no time, and each line gets enough.
-    fn watch(&mut self, layers: Layers, locale: Locale);
+    /// Returns whether that outdates the scene.
+    fn watch(&mut self, layers: Layers, locale: Locale) -> bool;
 
     /// Sets whether the reader is following the first steps, for which playback sometimes waits.
     fn show_first_steps(&mut self, _is_shown: bool) {}
@@ -146,9 +147,15 @@ impl Player for Session {
         scout::look_ahead(self.timeline(), UserActions::default(), Some(until_us))
     }
 
-    fn watch(&mut self, layers: Layers, locale: Locale) {
+    fn watch(&mut self, layers: Layers, locale: Locale) -> bool {
+        let has_other_lines =
+            (self.watched_layers, self.locale) != (layers, locale) && self.reading.screening.is_some();
+        if has_other_lines {
+            self.bench.scenes.invalidate_all();
+        }
         self.watched_layers = layers;
         self.locale = locale;
+        has_other_lines
     }
 
     fn show_first_steps(&mut self, is_shown: bool) {

@@ -5,9 +5,10 @@ use playground_model::example::Outline;
 use raft_sim::{Instant, Moment};
 
 use super::example::{ActiveExample, PuzzleAttempt};
+use super::screening::Screening;
 use super::workbench::OnViolation;
 use super::{Action, Session};
-use crate::director::Brief;
+use crate::director::{Brief, Position};
 
 /// At a higher constant speed, in cluster time per second, free play gets no lines. Nobody could read them, and looking
 /// ahead would take much of each frame.
@@ -23,7 +24,8 @@ impl Session {
         // A seek may have left the story, the list of events, out of date.
         self.bench.playhead.complete_story();
 
-        let subtitle_before = self.subtitle();
+        self.update_screening();
+        let shown_before = (self.subtitle(), self.staging());
         let steps_before = self.world().steps();
         let span_us_before = self.bench.playhead.span_us();
         self.play_frame(elapsed_us);
@@ -41,14 +43,33 @@ impl Session {
 
         let has_changed = self.world().steps() != steps_before
             || self.bench.playhead.span_us() != span_us_before
-            || self.subtitle() != subtitle_before;
+            || (self.subtitle(), self.staging()) != shown_before;
         self.bench.scenes.end_frame(elapsed_us, has_changed);
     }
 
     /// Converts the real time to simulated time, and plays that far unless something pauses playback on the way.
     fn play_frame(&mut self, elapsed_us: u64) {
-        self.plan();
-        let to = self.bench.playhead.frame_end(elapsed_us);
+        let waits = self.waits_for_reader();
+        let film_us = self.bench.playhead.playback.film_us(elapsed_us);
+        if self.running_film().is_some()
+            && let Some(screening) = &mut self.reading.screening
+        {
+            let (to, is_line_over) = screening.advance(film_us, waits);
+            self.bench.playhead.drop_film();
+            self.play_to(to);
+            self.settle_screening();
+            if is_line_over {
+                self.bench.playhead.pause();
+                self.bench.scenes.invalidate_all();
+            }
+        } else {
+            self.plan();
+            let to = self.bench.playhead.frame_end(elapsed_us);
+            self.play_to(to);
+        }
+    }
+
+    fn play_to(&mut self, to: Position) {
         let limit = Moment {
             step: to.step.unwrap_or(u64::MAX),
             at: Instant(to.us),
@@ -58,7 +79,17 @@ impl Session {
         }
     }
 
+    /// The film that sets the pace instead of the director.
+    fn running_film(&self) -> Option<&Screening> {
+        self.paced_screening().filter(|screening| !screening.is_over())
+    }
+
     pub(super) fn play(&mut self) {
+        self.reading.waits = false;
+        self.resume();
+    }
+
+    pub(super) fn resume(&mut self) {
         self.bench.playhead.play();
         self.in_example(ActiveExample::play);
     }
@@ -69,7 +100,10 @@ impl Session {
             return self.bench.playhead.drop_film();
         }
         let no_outline = Outline::default();
-        let outline = self.example.open().and_then(ActiveExample::outline_of_run);
+        let outline = self
+            .example
+            .open()
+            .and_then(|open| open.next_outline(self.bench.timeline()));
         self.bench.playhead.plan(brief, outline.unwrap_or(&no_outline));
     }
 
@@ -77,7 +111,6 @@ impl Session {
     fn brief(&self) -> Brief {
         let now = self.timeline().moment();
         let attempt = self.example.attempt();
-        // A passage goes on at its stop until the last line has been read.
         let passage_stops = [self.run_target(), self.stop_condition.expected()];
         let passage_stop = passage_stops.into_iter().flatten().filter(|&stop| stop >= now).min();
         let other_stops = [
@@ -97,32 +130,36 @@ impl Session {
     }
 
     /// The caption to which an example is running.
-    fn run_target(&self) -> Option<Moment> {
+    pub(super) fn run_target(&self) -> Option<Moment> {
         self.example.open().and_then(ActiveExample::run_target)
     }
 
     pub(super) fn skip_to_stop(&mut self) {
-        if let Some(target) = self.run_target() {
-            self.bench.playhead.playback.director.finish();
-            self.pause_at_stop_before(target);
-        }
+        let Some(screening) = self.reading.screening.as_mut().filter(|screening| !screening.is_over()) else {
+            return;
+        };
+        screening.skip_lines();
+        let end = screening.passage.end();
+        self.resume();
+        self.pause_at_stop_before(end);
     }
 
-    /// The film's line. It stays if the reader pauses between two of an example's captions.
+    /// The line on screen. Within a passage, it is also shown while playback is paused.
     pub(super) fn subtitle(&self) -> Option<Subtitle> {
-        let is_between_stops = || {
-            self.example
-                .open()
-                .is_some_and(|open| open.is_between_stops(self.timeline()))
-        };
-        let subtitle = self.bench.playhead.playback.director.subtitle()?;
-        (self.is_playing() || is_between_stops()).then_some(subtitle)
+        let of_director = || self.bench.playhead.playback.director.subtitle();
+        if self.is_playing() {
+            return self.running_film().map_or_else(of_director, Screening::subtitle);
+        }
+        // An example that has yet to start shows its title. A script without captions may only set up a cluster.
+        let screening = self.reading.screening.as_ref()?;
+        let is_told = screening.was_shown || self.example.open().is_none_or(ActiveExample::has_captions);
+        screening.subtitle().filter(|_| screening.has_begun() && is_told)
     }
 
     /// Whether a violated guarantee pauses playback. It does not while an example runs to its next caption or the
     /// embedding page waits for a goal, because those explain the violation themselves.
     pub(super) fn on_violation(&self) -> OnViolation {
-        let is_running = self.run_target().is_some();
+        let is_running = self.run_target().is_some() || self.running_film().is_some();
         if is_running || self.stop_condition.is_waiting() {
             OnViolation::Continue
         } else {
@@ -144,8 +181,13 @@ impl Session {
             .open_mut()
             .and_then(|open| open.goals_met_before(timeline.recording(), us));
         let question = self.questions.next_stop(timeline.moment());
-        let withheld = self.bench.playhead.playback.director.withheld_stop();
-        let stops = [caption, page_goal, example_goal, question];
+        let film_end = self.running_film().map(|screening| screening.passage.end());
+        let withheld = if self.running_film().is_some_and(Screening::withholds_end) {
+            film_end
+        } else {
+            None
+        };
+        let stops = [caption, page_goal, example_goal, question, film_end];
         let Some(stop) = stops
             .into_iter()
             .flatten()
@@ -158,10 +200,20 @@ impl Session {
         // Pause there, and tell the parts that were waiting. Several can wait for the same moment.
         self.bench.playhead.play_to_moment(stop);
         self.bench.playhead.pause();
+        if let Some(screening) = &mut self.reading.screening
+            && screening.passage.end() == stop
+        {
+            screening.finish();
+            screening.settle(self.bench.timeline().moment());
+        } else if page_goal == Some(stop) {
+            // The cursor had left the way to the goal, which must not play now.
+            self.reading.forget_goals();
+        }
         if caption == Some(stop) {
-            let lines = self.bench.playhead.playback.director.all_lines();
-            self.in_example(|open, _| open.arrive_after(lines));
+            self.in_example(|open, _| open.arrive_at_stop());
             self.bench.playhead.cut();
+        } else if [page_goal, film_end].contains(&Some(stop)) {
+            self.in_example(|open, bench| open.follow_cursor(false, bench));
         }
         if page_goal == Some(stop) {
             self.stop_condition.reach();

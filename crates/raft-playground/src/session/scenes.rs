@@ -24,6 +24,7 @@ impl Session {
         }
 
         self.bench.playhead.complete_story();
+        self.update_screening();
         let ring = self.ring_view();
         let sequence = self.build_visible_sequence();
 
@@ -63,6 +64,7 @@ impl Session {
         if let Some(scene) = self.bench.scenes.ring() {
             return scene;
         }
+        self.update_screening();
         self.bench.build_scene(&self.ring_view())
     }
 
@@ -100,6 +102,8 @@ impl Session {
             playing: self.is_playing(),
             slowdown_milli: bench.playhead.playback.slowdown_milli(),
             subtitle: self.subtitle(),
+            lines: self.lines(),
+            staging: self.staging(),
             is_paced: bench.playhead.playback.is_paced(),
             is_away: self.home.is_some(),
             span_us: bench.playhead.span_us(),

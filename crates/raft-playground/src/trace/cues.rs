@@ -75,6 +75,8 @@ pub(super) fn look_ahead(run: &PreparedRun, state: &State, now_us: u64, until_us
         cues,
         happenings: Vec::new(),
         flights: Vec::new(),
+        gestures: Vec::new(),
+        follows_commit: false,
         from: Moment {
             step: 0,
             at: Instant(now_us),

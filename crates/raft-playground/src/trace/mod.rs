@@ -268,7 +268,7 @@ impl Player for Viewer {
             self.position_before_selection = None;
         }
         match action {
-            Action::Play => self.play(),
+            Action::Play | Action::Resume => self.play(),
             Action::Pause => self.playback.pause(),
             Action::TogglePlay if self.playback.is_playing() => self.playback.pause(),
             Action::TogglePlay => self.play(),
@@ -398,8 +398,9 @@ impl Player for Viewer {
         cues::look_ahead(self.current_run(), &self.state, self.now_us, Some(until_us))
     }
 
-    fn watch(&mut self, layers: Layers, _: Locale) {
+    fn watch(&mut self, layers: Layers, _: Locale) -> bool {
         self.watched_layers = layers;
+        false
     }
 }
 

@@ -1,8 +1,10 @@
 //! Tests the pace and the lines as a reader sees them. With `--nocapture`, the test of every step of every example
 //! prints each step's lines and the timings.
 
+mod causes;
 mod lines;
 mod passages;
+mod reader;
 mod viewer;
 
 use std::collections::HashSet;
@@ -83,7 +85,7 @@ fn watch_library(lang: Lang) -> (Vec<Viewing>, Vec<String>) {
 
             let mut faults = faults(&viewing);
             faults.extend(lines::faults(&viewing, stop, lang));
-            if viewing.seconds > 25.1 || viewing.longest_wait > 3.5 {
+            if viewing.seconds > 45.0 || viewing.longest_wait > 3.5 {
                 faults.push(format!(
                     "takes {:.1} s, waits {:.1} s",
                     viewing.seconds, viewing.longest_wait
@@ -122,9 +124,15 @@ fn every_step_of_every_example_can_be_followed() {
             [10, 50, 90, 100].map(|percent| percentile(values, percent))
         );
     }
+    let seconds: f64 = steps.iter().sum();
+    let still: f64 = viewings.iter().map(|viewing| viewing.still_seconds).sum();
+    let untold: f64 = viewings.iter().map(|viewing| viewing.untold_seconds).sum();
+    let (still_share, untold_share) = (still / seconds, untold / (seconds - still));
+    println!("of {seconds:.0} s, {still_share:.2} is still; of the motion, {untold_share:.2} has no current line");
     assert!(problems.is_empty(), "{problems:#?}");
-    assert!(percentile(&line_counts, 90) <= 6.0 && percentile(&words, 90) <= 12.0);
-    assert!((0.6..0.9).contains(&percentile(&flights, 50)));
+    assert!(still_share < 0.3 && untold_share < 0.2);
+    assert!(percentile(&line_counts, 90) <= 7.0 && percentile(&words, 90) <= 12.0);
+    assert!((0.9..1.6).contains(&percentile(&flights, 50)));
 }
 
 #[test]

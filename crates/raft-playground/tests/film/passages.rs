@@ -12,7 +12,7 @@ use super::{at_stop, quiet_cluster, watch_after};
 use crate::authoring::played;
 
 /// The way to a script's first caption. S1 leads three servers.
-fn watch_script(script: &str) -> Viewing {
+pub(super) fn watch_script(script: &str) -> Viewing {
     let script = format!("title: Test\nversion: 2\nservers: 3\nlatency: 10 ms\nleader: S1\n{script}");
     let example = Rc::new(played(&script).example);
     watch_after(&mut Session::new(1), Action::OpenExample { example, stop: 0 })
@@ -202,4 +202,79 @@ fn refusals_carry_their_reasons_and_other_traffic_recedes() {
         "{shown:?}"
     );
     assert!(!receded.is_empty());
+}
+
+#[test]
+fn a_line_about_everybody_covers_every_copy() {
+    let viewing = watch_script(
+        "at 0 ms: delay every entries from S1 to S3 by 15 ms\n  write x=1 by c1 to S1\n  narrate: A write.\n\
+         when everybody logged x=1\n  narrate: Every log gets it.\n  say: Done.",
+    );
+    let first = &viewing.lines[1].scenes[0];
+    assert_eq!([first.logs[1].last_index(), first.logs[2].last_index()], [1, 1]);
+    assert!(
+        [2, 3]
+            .iter()
+            .all(|&id| first.pointed_at().contains(&Target::Server(id)))
+    );
+}
+
+#[test]
+fn a_line_stays_with_the_instruction_above_it_whatever_it_says() {
+    let viewing =
+        watch_script("at 10 ms: crash S2\n  narrate: S2 crashes, and S3 is next.\n  crash S3\n+1 ms: say: Done.");
+    let told = viewing.lines[0].scenes.iter().rfind(|scene| scene.focus().is_some());
+    assert_eq!(told.unwrap().situation.down, [2]);
+}
+
+#[test]
+fn the_first_write_is_told_with_its_replication_and_a_later_one_in_one_line() {
+    let viewing = watch_script(
+        "at 0 ms: write x=1 by c1 to S1\nwhen c1 was told x=1: write x=2 by c1 to S1\nwhen c1 was told x=2: say: Done.",
+    );
+    let texts = viewing.texts();
+    let about = |write: &str| {
+        texts
+            .iter()
+            .filter(|text| text.contains(write))
+            .cloned()
+            .collect::<Vec<_>>()
+    };
+    assert!(
+        about("x=1").iter().any(|text| text.contains("to its followers")),
+        "{texts:?}"
+    );
+    assert_eq!(about("x=2"), ["C1 writes x=2, which S1 replicates and commits."]);
+}
+
+#[test]
+fn overlapping_and_redirected_writes_keep_their_commits() {
+    let texts = watch_script(
+        "at 10 ms: write x=1 to S1\nat 200 ms: write y=2 by c2 to S1\nat 205 ms: write z=2 by c3 to S1\n\
+         at 400 ms: write w=1 by c4 to S2\nat 600 ms: say: Done.",
+    )
+    .texts();
+    for write in ["y=2", "z=2", "w=1"] {
+        assert!(
+            texts
+                .iter()
+                .any(|text| text.contains(write) && text.contains("commits")),
+            "{texts:?}"
+        );
+    }
+}
+
+#[test]
+fn an_overwrite_gets_a_line_however_much_else_happens() {
+    let texts = watch_script(&format!(
+        "at 0 ms: isolate S1\n  write x=1 to S1\nwhen S2 or S3 leads: heal\nwhen S1 removed 1 entry\n{}  say: Done.",
+        "+5 ms: crash S1\n+5 ms: restart S1\n".repeat(7)
+    ))
+    .texts();
+    assert!(
+        texts
+            .iter()
+            .any(|text| text.contains("deletes x=1") || text.contains("replaces x=1")),
+        "{texts:?}"
+    );
 }

@@ -18,6 +18,9 @@ const BRAKED_STRIDE_US: f64 = 130.0;
 #[derive(Debug, Default)]
 pub(super) struct Viewing {
     pub(super) seconds: f64,
+    /// How long the picture stood still, and how long it moved without a current line.
+    pub(super) still_seconds: f64,
+    pub(super) untold_seconds: f64,
     /// Each message with news whose whole flight was seen, in the order of arrival, and how long it moved.
     pub(super) flights: Vec<(MessageKind, f64)>,
     /// The kinds of the messages that were already under way.
@@ -101,12 +104,18 @@ pub(super) fn watch(player: &mut dyn Player, mut is_over: impl FnMut(&Scene, f64
     while scene.playing && !is_over(&scene, viewing.seconds) && viewing.seconds < 60.0 {
         let [before_us, _] = player.time_us();
         let last_line = scene.story.first().map(|line| line.event);
+        let last_staging = scene.staging.clone();
         player.tick(FRAME_US);
         scene = scheduler.next_scene(DrawReason::Playing, &scene, &player.scene_while_playing());
         viewing.seconds += FRAME_SECONDS;
         let [now_us, _] = player.time_us();
         if now_us > before_us {
             moving_seconds += FRAME_SECONDS;
+        }
+        if now_us == before_us && scene.staging == last_staging {
+            viewing.still_seconds += FRAME_SECONDS;
+        } else if scene.subtitle.as_ref().is_none_or(|subtitle| subtitle.is_past) {
+            viewing.untold_seconds += FRAME_SECONDS;
         }
 
         let is_down = |to: Actor| to.server().is_some_and(|to| scene.situation.down.contains(&to));

@@ -13,7 +13,8 @@ use raft_playground::model::example::{Example, TOUR};
 use raft_playground::session::Action;
 use yew::prelude::*;
 
-use super::{Props, back_button, button, replay_button};
+use super::{Props, back_button, button, skip_or_replay_button, would_skip};
+use crate::guide::line_bar;
 use crate::ui::lesson_intent::LessonIntent;
 
 /// The forward and back buttons. At the last stop, the way forward leads to the lesson's next moment or another
@@ -21,6 +22,7 @@ use crate::ui::lesson_intent::LessonIntent;
 pub(super) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     let reached = open.reached;
+    let lines = props.lines.as_ref();
     let stops = open.example.stops.len();
     // The reader has taken over the cluster, so only offer the way back.
     if open.has_left {
@@ -34,16 +36,15 @@ pub(super) fn view(props: &Props) -> Html {
 
     html! {
         <div class="ways">
-            if stops > 1 {
-                { back_button(open, ui) }
-            }
+            { back_button(Some(open), lines, ui) }
             { forward_buttons(props) }
-            { replay_button(open, ui) }
+            { skip_or_replay_button(open, lines, ui) }
             { without_rule_button(props) }
             // The counter is hidden at the end to make room for the next example's name.
             if reached < stops {
                 <span>{ words::step_of(open.shown_number() as u64, open.stop_count() as u64).text(ui.locale) }</span>
             }
+            { line_bar::view(lines, ui) }
         </div>
     }
 }
@@ -53,9 +54,7 @@ pub(crate) fn back_and_next(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     html! {
         <>
-            if open.stop_count() > 1 {
-                { back_button(open, ui) }
-            }
+            { back_button(Some(open), props.lines.as_ref(), ui) }
             if open.reached == open.stop_count() {
                 { without_rule_button(props) }
             }
@@ -81,18 +80,18 @@ fn forward_buttons(props: &Props) -> Html {
 
 fn next_stop_button(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
-    let label = if open.is_running {
+    let label = if would_skip(open, props.lines.as_ref()) {
         words::skip()
     } else if open.is_tour() {
         words::show_me()
-    } else if open.stop().is_some_and(|stop| stop.is_question) {
+    } else if open.is_at_stop && !open.is_running && open.stop().is_some_and(|stop| stop.is_question) {
         words::show_answer()
     } else {
         words::next()
     };
     // In the tour, the reader advances by acting, so the button is not emphasized.
     let class = (!open.is_tour()).then_some("primary");
-    button(class, &label, Action::NextStop, ui)
+    button(class, &label, Action::NextLine, ui)
 }
 
 fn open_example(example: Rc<Example>) -> Action {

@@ -64,6 +64,7 @@ pub(crate) fn example_props(page: &Page, open: OpenExample) -> example::Props {
         super::subtitle(page)
     };
     example::Props {
+        lines: page.scene.lines.clone(),
         subtitle,
         news: if open.hint == Some(Hint::Watch) {
             Line::of(page.scene, page.ui.locale)

@@ -63,6 +63,8 @@ impl Happening {
             What::IsDuplicated => words::is_duplicated(who, whom),
 
             What::Writes => words::writes(who, things, whom),
+            What::ReplicatesAndCommits => words::replicates_and_commits(who, things),
+            What::WritesAndCommits => words::writes_and_commits(who, things, whom),
             What::Reads { is_local: false } => words::reads(who, whom, things),
             What::Reads { is_local: true } => words::reads_locally(who, whom, things),
             What::ConfirmsWrites => words::confirms_writes(who, whom, things),
@@ -99,6 +101,7 @@ impl Happening {
                 votes: Some(votes),
             } if has_terms => words::wins_term(who, votes, term),
             What::Wins { votes: Some(votes), .. } => words::wins(who, votes),
+            What::AdoptsTerm { term } => words::adopts_term(who, term),
             What::GivesWay => words::gives_way(who, whom),
             What::StepsDown { term } if things.is_empty() => words::steps_down(who, term),
             What::StepsDown { term } => words::steps_down_and_drops(who, term, things),
@@ -134,7 +137,8 @@ impl Happening {
             What::SendsSnapshot => words::sends_snapshot(who, whom),
             What::InstallsSnapshot { index } => words::installs_snapshot(who, index),
 
-            What::Without(rule, deed) => words::rule_is_off(misdeed(rule, deed, who, whom)),
+            What::Without(rule, deed) if things.is_empty() => words::rule_is_off(misdeed(rule, deed, who, whom)),
+            What::Without(rule, deed) => words::and_deletes(words::rule_is_off(misdeed(rule, deed, who, whom)), things),
             What::SecondLeader { term } => words::second_leader(who, term),
             What::WinsWithout => words::wins_without(who, things),
             What::CommitsPastLeader => words::commits_past_leader(who, things, whom),
@@ -188,6 +192,13 @@ fn misdeed(rule: Rule, deed: Deed, who: Vec<Text>, whom: Vec<Text>) -> Text {
 }
 
 fn names(actors: &[Actor]) -> Vec<Text> {
+    /// The picture highlights all of them anyway.
+    const NAMED_SERVERS_MAX: usize = 4;
+    if let [Actor::Server(first), others @ ..] = actors
+        && actors.len() > NAMED_SERVERS_MAX
+    {
+        return vec![story::server(*first), words::other_servers(others.len() as u64)];
+    }
     let name = |actor: &Actor| match *actor {
         Actor::Server(server) => Some(story::server(server)),
         Actor::Client(client) => Some(words::client(client)),

@@ -71,7 +71,9 @@ impl StepContext<'_> {
             | EventKind::RequestLost { message, .. }
             | EventKind::AnswerLost { message, .. }
             | EventKind::Lost { message, .. }
-            | EventKind::Commanded(Command::Delay { message, .. } | Command::Duplicate { message }) => Some(message),
+            | EventKind::Commanded(
+                Command::Delay { message, .. } | Command::Duplicate { message } | Command::Drop { message },
+            ) => Some(message),
             // A client's events name the answer only through their cause.
             EventKind::Returned { .. } | EventKind::TurnedAway { .. } => {
                 match self.timeline.event(first.cause?)?.kind {
@@ -108,6 +110,7 @@ impl StepContext<'_> {
         });
         Some(Happening {
             whom: candidates.collect(),
+            things: self.deleted_entries(server),
             ..self.happens(What::Without(rule, deed), [Actor::Server(server.0)])
         })
     }

@@ -1,21 +1,20 @@
 //! Chooses the happenings that get a line. Like ones in quick succession form a *group*, which shares a line.
 //!
 //! A group starts with the weight of its kind. It gains weight if the script has waited for it, and loses weight if
-//! its kind has come before. The heaviest groups are then told, up to a few lines.
+//! its kind has come before. The heaviest groups are then told, each with its cause, up to a few lines.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
-use playground_model::Layers;
-use playground_view::explain::happening::{Happening, Weight, What};
+use playground_model::{Actor, Layers};
+use playground_text::Lang;
+use playground_view::explain::happening::{Deed, Happening, Weight, What};
 use raft_sim::Moment;
 
 use crate::director::cue::Footage;
 
 /// Like happenings within this many glances of the first one share its line. Actions must be at the same instant.
 const GROUP_GLANCES: u64 = 2;
-
-/// The most lines in a step.
-pub(super) const LINES_MAX: usize = 8;
 
 type Group<'a> = Vec<&'a Happening>;
 
@@ -25,52 +24,43 @@ fn lines_max(weight: Weight) -> usize {
         Weight::Routine => 1,
         Weight::Detail => 4,
         Weight::Stage => 5,
-        Weight::TurningPoint => 6,
-        Weight::Essential => LINES_MAX,
+        Weight::TurningPoint => 7,
+        Weight::Essential => 12,
     }
 }
 
-/// At most `count_max` groups that tell the passage up to `stop`, in order.
+/// The groups that tell a passage up to `stop`, in order.
 pub(super) fn main_groups<'a>(
     footage: &'a Footage,
     awaited_steps: &[u64],
     stop: Moment,
     layers: Layers,
-    count_max: usize,
 ) -> Vec<Group<'a>> {
-    let groups = groups(footage, stop, layers);
-    let awaited_steps: Vec<u64> = awaited_steps.iter().map(|&step| footage.awaited_step(step)).collect();
-    let is_awaited = |group: &Group| {
-        group
-            .iter()
-            .any(|happening| awaited_steps.contains(&happening.moment.step))
+    let mut groups = groups(footage, stop, layers);
+    let first_commit = groups.iter().position(|group| group[0].what.commits_writes());
+    // Writes are routine once the script has committed one.
+    let routine_from = if footage.follows_commit {
+        0
+    } else {
+        first_commit.map_or(groups.len(), |nth| nth + 1)
     };
-    let mut ranking: Vec<(Weight, usize, usize)> = (0..groups.len())
-        .map(|nth| {
-            (
-                weigh(
-                    &groups,
-                    nth,
-                    is_awaited(&groups[nth]),
-                    GROUP_GLANCES * footage.glance_us,
-                ),
-                earlier_likes(&groups, nth),
-                nth,
-            )
-        })
-        .collect();
-    // Among equals, a new kind goes before a second of the same kind, and the end of the passage before its beginning.
-    ranking.sort_unstable_by_key(|&(weight, likes, nth)| (Reverse(weight), likes, Reverse(nth)));
+    fold_writes(&mut groups, routine_from);
 
-    let mut chosen: Vec<usize> = Vec::new();
-    for (weight, _, nth) in ranking {
-        let first = groups[nth][0];
-        let is_told = |&other: &usize| says_the_same(groups[other][0], first);
-        if chosen.len() < lines_max(weight).min(count_max) && (first.what.is_action() || !chosen.iter().any(is_told)) {
-            chosen.push(nth);
+    let awaited_steps: Vec<u64> = awaited_steps.iter().map(|&step| footage.awaited_step(step)).collect();
+    let mut ranking: Vec<(Weight, usize)> = (0..groups.len())
+        .map(|nth| (weigh(&groups, nth, &awaited_steps, footage), nth))
+        .collect();
+    // Among equals, the end of the passage goes before its beginning.
+    ranking.sort_unstable_by_key(|&rank| Reverse(rank));
+
+    let mut chosen: BTreeSet<usize> = (0..groups.len()).filter(|&nth| is_new_loss(&groups, nth)).collect();
+    for (weight, nth) in ranking {
+        if chosen.len() < lines_max(weight) {
+            chosen.extend(std::iter::successors(Some(nth), |&effect| {
+                cause(&groups, effect, routine_from)
+            }));
         }
     }
-    chosen.sort_unstable();
     without_overlaps(chosen.into_iter().map(|nth| groups[nth].clone()).collect())
 }
 
@@ -120,13 +110,76 @@ fn begins_chapter(what: &What) -> bool {
     what.is_action() || what.is_victory()
 }
 
-fn weigh(groups: &[Group], nth: usize, is_awaited: bool, window_us: u64) -> Weight {
+/// Makes one group of each write from `first` on that is committed before anything else of note happens.
+fn fold_writes(groups: &mut Vec<Group>, first: usize) {
+    let is_of_write = |group: &Group| {
+        matches!(
+            group[0].what,
+            What::Replicates | What::Appends(_) | What::Commits(_) | What::CommitsWithNoOp | What::ConfirmsWrites
+        )
+    };
+    for nth in (first..groups.len()).rev() {
+        if !matches!(groups[nth][0].what, What::Writes | What::Replicates) {
+            continue;
+        }
+        let (writes, later) = (&groups[nth], &groups[nth + 1..]);
+        // An overlapping write has been folded already, and may have taken this one's commit along.
+        let is_part = |group: &Group| is_of_write(group) || writes.iter().any(|write| commits(group, write));
+        let count = later
+            .iter()
+            .take_while(|group| is_part(group) || group[0].weight() <= Weight::Detail)
+            .count();
+        let parts: Group = later[..count]
+            .iter()
+            .filter(|group| is_part(group))
+            .flatten()
+            .copied()
+            .collect();
+        if writes.iter().all(|write| commits(&parts, write)) {
+            groups.drain(nth + 1..=nth + count);
+            groups[nth].extend(parts);
+            groups[nth].sort_by_key(|part| part.moment);
+        }
+    }
+}
+
+/// Whether the server that has got a write commits it within a group.
+fn commits(group: &Group, write: &Happening) -> bool {
+    group.iter().any(|commit| {
+        commit.what.commits_writes() && [&write.who, &write.whom].contains(&&commit.who) && share_a_thing(write, commit)
+    })
+}
+
+/// Whether a group deletes entries that no earlier one has deleted elsewhere.
+fn is_new_loss(groups: &[Group], nth: usize) -> bool {
+    let is_same = |group: &Group| group[0].deletes_entries() && group[0].things == groups[nth][0].things;
+    is_same(&groups[nth]) && !groups[..nth].iter().any(is_same)
+}
+
+/// A request and its entry have different texts, which read the same.
+fn share_a_thing(one: &Happening, other: &Happening) -> bool {
+    let mut names = one.things.iter().map(|thing| thing.text(Lang::En));
+    names.any(|name| other.things.iter().any(|thing| thing.text(Lang::En) == name))
+}
+
+fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage) -> Weight {
     let first = groups[nth][0];
-    let weight = first.weight();
-    if is_last_victory(groups, nth) {
+    let weight = groups[nth]
+        .iter()
+        .map(|member| member.weight())
+        .fold(Weight::Routine, Weight::max);
+    let earlier = || groups[..nth].iter().rev().map(|group| group[0]);
+    let has = |groups: &[Group], is_kind: fn(&What) -> bool| groups.iter().flatten().any(|other| is_kind(&other.what));
+    let is_last = |is_kind| has(&groups[nth..=nth], is_kind) && !has(&groups[nth + 1..], is_kind);
+    let is_first_commit =
+        first.what.commits_writes() && !footage.follows_commit && !has(&groups[..nth], What::commits_writes);
+    if is_first_commit || is_last(What::is_victory) || is_last(What::commits_writes) {
         return Weight::Essential;
     }
-    if is_awaited {
+    if groups[nth]
+        .iter()
+        .any(|member| awaited_steps.contains(&member.moment.step))
+    {
         // The script often waits for a no-op or a heartbeat only to let the cluster settle.
         return weight.max(if weight == Weight::Routine {
             Weight::Detail
@@ -134,67 +187,38 @@ fn weigh(groups: &[Group], nth: usize, is_awaited: bool, window_us: u64) -> Weig
             Weight::TurningPoint
         });
     }
-    if leads_to_leader(first, &groups[nth + 1..]) {
-        return Weight::TurningPoint;
-    }
-    if begins_chapter(&first.what) || is_winning_campaign(first, &groups[nth + 1..]) {
-        return weight;
-    }
-    let mut chapter = groups[..nth]
-        .iter()
-        .rev()
-        .take_while(|group| !begins_chapter(&group[0].what));
-    match chapter.find(|group| repeats(group[0], first, window_us)) {
-        None => weight,
-        Some(_) if weight == Weight::TurningPoint => Weight::Detail,
-        Some(_) => Weight::Routine,
-    }
-}
-
-/// Votes for rival candidates are the two sides of one election, so they do not repeat each other.
-fn repeats(earlier: &Happening, later: &Happening, window_us: u64) -> bool {
-    let are_rival_votes = matches!(later.what, What::Votes { .. })
-        && earlier.whom != later.whom
-        && later.moment.at.0 <= earlier.moment.at.0 + window_us;
-    earlier.what.is_like(&later.what) && !are_rival_votes
-}
-
-/// The last victory decides who leads at the stop.
-fn is_last_victory(groups: &[Group], nth: usize) -> bool {
-    let is_victory = |group: &Group| group[0].what.is_victory();
-    is_victory(&groups[nth]) && !groups[nth + 1..].iter().any(is_victory)
-}
-
-fn is_winning_campaign(campaign: &Happening, later: &[Group]) -> bool {
-    let What::Campaigns { .. } = campaign.what else {
-        return false;
+    // Groups that overlap, such as the votes for two rivals, are the sides of one round.
+    let is_earlier_round = |other: &Happening| {
+        other.what.is_like(&first.what) && first.moment.at.since_us(other.moment.at) > GROUP_GLANCES * footage.glance_us
     };
-    let mut own = later.iter().flatten().filter(|later| later.who == campaign.who);
-    own.find(|later| later.what.changes_state())
-        .is_some_and(|next| next.what.is_victory())
-}
-
-/// Whether this is the retry or the redirect by which a write finally reaches a leader.
-fn leads_to_leader(detour: &Happening, later: &[Group]) -> bool {
-    let is_detour = |what: &What| matches!(what, What::Retries | What::Redirects { .. });
-    let mut kinds = later.iter().map(|group| &group[0].what);
-    is_detour(&detour.what)
-        && kinds.find(|what| is_detour(what) || **what == What::Replicates) == Some(&What::Replicates)
-}
-
-/// How many earlier groups are of the same kind. The last victory counts as the first.
-fn earlier_likes(groups: &[Group], nth: usize) -> usize {
-    const COUNTED_MAX: usize = 8;
-    let what = &groups[nth][0].what;
-    if is_last_victory(groups, nth) {
-        return 0;
+    let mut chapter = earlier().take_while(|other| !begins_chapter(&other.what));
+    let applies_in_passing = first.what == What::Applies && footage.follows_commit && nth + 1 < groups.len();
+    let is_repeated = applies_in_passing || chapter.any(is_earlier_round);
+    if is_repeated && !begins_chapter(&first.what) && !first.what.commits_writes() {
+        Weight::Routine
+    } else {
+        weight
     }
-    let likes = groups[..nth].iter().filter(|group| group[0].what.is_like(what));
-    likes.take(COUNTED_MAX).count()
 }
 
-fn says_the_same(one: &Happening, other: &Happening) -> bool {
-    (&one.what, &one.who, &one.whom, &one.things) == (&other.what, &other.who, &other.whom, &other.things)
+/// The earlier group without which a group cannot be understood: the campaign before a victory, the replication before
+/// the first commit, a commit before the news of it, and the retry or redirect by which a write has reached its leader.
+fn cause(groups: &[Group], nth: usize, routine_from: usize) -> Option<usize> {
+    let effect = groups[nth][0];
+    let is_cause = |earlier: &&Happening| match earlier.what {
+        What::Campaigns { .. } => effect.what.is_victory() && earlier.who == effect.who,
+        What::Replicates if nth >= routine_from => false,
+        What::Replicates if effect.what.commits_writes() => share_a_thing(earlier, effect),
+        What::Replicates => matches!(effect.what, What::Without(_, Deed::Commits)) && earlier.who == effect.who,
+        What::Commits(_) => {
+            matches!(effect.what, What::ConfirmsWrites | What::Applies) && share_a_thing(earlier, effect)
+        }
+        What::AsksForPreVotes => matches!(effect.what, What::AdoptsTerm { .. }) && earlier.who == effect.who,
+        What::Retries => effect.what == What::Replicates && earlier.whom == effect.who,
+        What::Redirects { leader } => effect.what == What::Replicates && effect.who == [Actor::Server(leader)],
+        _ => false,
+    };
+    groups[..nth].iter().rposition(|group| group.iter().any(is_cause))
 }
 
 /// Removes from each group the members that come after the next group has begun.

@@ -16,14 +16,16 @@ mod tasks;
 
 use std::rc::Rc;
 
+use playground_model::Selection;
 use playground_model::example::{Example, ExampleKind, Outline, Stop};
 use playground_model::sequence::Plot;
-use playground_text::Text;
 use raft_core::Instant;
 use raft_sim::{Config, Moment, Recording, Timeline};
 
 use super::task::Task;
 use crate::session::config::{ClosedExample, current_config};
+use crate::session::playhead::Playhead;
+use crate::session::screening::Passage;
 use crate::session::workbench::Workbench;
 
 /// No more cluster time than this is shown before the first stop.
@@ -40,10 +42,10 @@ pub(crate) struct ActiveExample {
     /// The number of stops that have been reached. This is also the current stop's number, and the index of the next
     /// stop.
     reached: usize,
-    /// Whether playback is on its way to the next stop.
+    /// Whether playback is on its way to the next stop, or has paused within the film of that way.
     is_running: bool,
-    /// The lines on the way to the current stop, if playback has led there.
-    told: Vec<Text>,
+    /// Where the way to the first stop begins.
+    lead_in: Moment,
     /// The stop to which a replay is on its way.
     replayed: Option<usize>,
     /// The tour step or the puzzle attempt that the user is working on.
@@ -89,12 +91,12 @@ impl ActiveExample {
         };
         let mut open = ActiveExample {
             kind,
+            lead_in: lead_in(&example, bench.timeline()),
             example,
             recording: bench.timeline().recording().clone(),
             config_before,
             reached: 0,
             is_running: false,
-            told: Vec::new(),
             replayed: None,
             task: None,
             is_unguided: false,
@@ -117,6 +119,14 @@ impl ActiveExample {
             &self.recording.config,
             current_config(timeline),
         )
+    }
+
+    pub(crate) fn is_tour(&self) -> bool {
+        self.kind == ExampleKind::Tour
+    }
+
+    pub(crate) fn has_captions(&self) -> bool {
+        self.example.has_captions()
     }
 
     pub(crate) fn plot(&self) -> Plot {
@@ -179,7 +189,7 @@ impl ActiveExample {
         self.next_stop_moment().is_some() && !self.has_left(timeline)
     }
 
-    pub(crate) fn is_between_stops(&self, timeline: &Timeline) -> bool {
+    fn is_between_stops(&self, timeline: &Timeline) -> bool {
         self.has_next_stop(timeline) && self.shown_stop().map(Stop::moment) != Some(timeline.moment())
     }
 
@@ -199,7 +209,7 @@ impl ActiveExample {
         let Some(next) = self.next_stop_moment() else { return };
         let has_lines = !self.example.stops[self.reached].outline.narration.is_empty();
         let is_there = next <= bench.timeline().moment() && !has_lines;
-        if self.is_running || self.has_left(bench.timeline()) || is_there {
+        if (self.is_running && bench.playhead.is_playing()) || self.has_left(bench.timeline()) || is_there {
             return self.go_to_stop(self.reached, bench);
         }
 
@@ -232,17 +242,17 @@ impl ActiveExample {
     }
 
     fn rewind_to_lead_in(&mut self, bench: &mut Workbench) {
-        let first_us = self.example.stops.first().map_or(0, |stop| stop.us);
-        match first_us.checked_sub(LEAD_IN_US_MAX) {
-            Some(us) if us > self.example.start_us => bench.playhead.skip_to_time(Instant(us)),
-            _ => bench.playhead.jump_to(self.example.start()),
-        }
+        bench.playhead.jump_to(self.lead_in);
         self.set_reached(0);
     }
 
     pub(crate) fn go_to_previous_stop(&mut self, bench: &mut Workbench) {
-        // The stop on screen is `reached - 1`.
-        self.go_to_stop(self.reached.saturating_sub(2), bench);
+        // The last stop that was reached is `reached - 1`.
+        let is_past_it = self.is_running || (!self.is_tour() && self.is_between_stops(bench.timeline()));
+        match self.reached.checked_sub(if is_past_it { 1 } else { 2 }) {
+            Some(stop) => self.go_to_stop(stop, bench),
+            None => bench.playhead.pause(),
+        }
     }
 
     /// Goes to a stop at once, and back to the example's history if the user has left it. At a puzzle's first stop, a
@@ -290,16 +300,53 @@ impl ActiveExample {
         if self.is_running { self.next_stop_moment() } else { None }
     }
 
-    /// What the script says about the way to [`ActiveExample::run_target`].
-    pub(crate) fn outline_of_run(&self) -> Option<&Outline> {
-        let stop = self.example.stops.get(self.reached)?;
-        self.is_running.then_some(&stop.outline)
+    /// What the script says about the way to a stop.
+    pub(crate) fn outline(&self, stop: usize) -> Option<&Outline> {
+        Some(&self.example.stops.get(stop)?.outline)
     }
 
-    /// Like [`ActiveExample::arrive_at_stop`], and keeps the lines that have led there.
-    pub(crate) fn arrive_after(&mut self, lines: Vec<Text>) {
-        self.arrive_at_stop();
-        self.told = lines;
+    pub(crate) fn next_outline(&self, timeline: &Timeline) -> Option<&Outline> {
+        if self.has_left(timeline) {
+            None
+        } else {
+            self.outline(self.reached)
+        }
+    }
+
+    /// The passage that the cursor is in, or that has led to the caption on screen.
+    pub(crate) fn passage(&self, playhead: &Playhead) -> Option<Passage> {
+        let timeline = playhead.timeline();
+        let cursor = timeline.moment();
+        if self.has_left(timeline) || (playhead.is_playing() && !self.is_running) {
+            return None;
+        }
+        let stop = if !self.is_running && self.shown_stop().map(Stop::moment) == Some(cursor) {
+            self.reached - 1
+        } else if self.is_at_tour_step() {
+            return None;
+        } else {
+            self.reached
+        };
+        let end = self.example.stops.get(stop)?.moment();
+        let bounds = match stop.checked_sub(1) {
+            Some(previous) => vec![self.example.stops[previous].moment(), end],
+            None if cursor < self.lead_in => vec![Moment::default(), self.lead_in, end],
+            None => vec![self.lead_in, end],
+        };
+        Some(Passage {
+            bounds,
+            stop: Some(stop),
+        })
+    }
+
+    pub(crate) fn has_reached(&self, stop: usize) -> bool {
+        stop < self.reached
+    }
+
+    /// Puts the example on the way to a stop, which may be the one that it has just reached.
+    pub(crate) fn head_for(&mut self, stop: usize) {
+        self.reached = stop;
+        self.is_running = true;
     }
 
     /// Called when playback reaches the next stop, or the user completes a tour step.
@@ -308,10 +355,12 @@ impl ActiveExample {
     }
 
     /// Called after each action, which may have moved the cursor, paused playback or changed the history.
-    pub(crate) fn follow_cursor(&mut self, bench: &mut Workbench) {
+    /// `is_in_film` says whether the cursor is still where a film has put it.
+    pub(crate) fn follow_cursor(&mut self, is_in_film: bool, bench: &mut Workbench) {
+        let goes_on = bench.playhead.is_playing() || (is_in_film && !self.is_tour());
         let timeline = bench.timeline();
         // A run waits at its target until the last line has been read.
-        let is_ending_run = bench.playhead.is_playing() && self.run_target() == Some(timeline.moment());
+        let is_ending_run = goes_on && self.run_target() == Some(timeline.moment());
         if !self.has_left(timeline) && !self.is_at_tour_step() && !is_ending_run {
             let passed = self.stops_until(timeline.moment());
             // If several stops share a moment, the one that is shown stays.
@@ -326,7 +375,7 @@ impl ActiveExample {
             self.reached = stop + 1;
         }
         // A history that has diverged does not contain the next stop.
-        if !bench.playhead.is_playing() || self.has_diverged(timeline) {
+        if !goes_on || self.has_diverged(timeline) {
             self.is_running = false;
         }
         self.check_goals(bench);
@@ -336,6 +385,8 @@ impl ActiveExample {
     fn show_stop(&mut self, stop: usize, bench: &mut Workbench) {
         if self.has_diverged(bench.timeline()) {
             bench.return_to_recording(&self.recording);
+            // The details of the reader's own experiment would cover the caption.
+            bench.select(Selection::Nothing);
         }
         let Some(target) = self.example.stops.get(stop).map(Stop::moment) else {
             return;
@@ -351,7 +402,6 @@ impl ActiveExample {
     /// Ends the run and the task, with `reached` stops passed.
     fn set_reached(&mut self, reached: usize) {
         self.reached = reached;
-        self.told.clear();
         self.replayed = None;
         self.is_running = false;
         self.task = None;
@@ -360,6 +410,18 @@ impl ActiveExample {
     fn stops_until(&self, moment: Moment) -> &[Stop] {
         let stops = &self.example.stops;
         &stops[..stops.iter().take_while(|stop| stop.moment() <= moment).count()]
+    }
+}
+
+fn lead_in(example: &Example, timeline: &Timeline) -> Moment {
+    let first_us = example.stops.first().map_or(0, |stop| stop.us);
+    match first_us.checked_sub(LEAD_IN_US_MAX) {
+        Some(us) if us > example.start_us => {
+            let mut copy = timeline.clone();
+            copy.seek_to(Instant(us));
+            copy.moment()
+        }
+        _ => example.start(),
     }
 }
 

@@ -75,9 +75,19 @@ impl StepContext<'_> {
             Reason::HigherTerm { theirs, .. } if self.role_before(server) == Role::Leader => {
                 (What::StepsDown { term: theirs.0 }, None)
             }
+            Reason::HigherTerm { theirs, .. } if self.is_refused_pre_candidate(server) => {
+                (What::AdoptsTerm { term: theirs.0 }, None)
+            }
             Reason::QuorumLost { .. } => (What::LosesQuorum, None),
             _ => return None,
         })
+    }
+
+    /// Whether a pre-candidate has only learned of a term. A request with that term would lead to more decisions.
+    fn is_refused_pre_candidate(&self, server: NodeId) -> bool {
+        let mut reasons = self.reasons(server);
+        self.role_before(server) == Role::PreCandidate
+            && reasons.all(|reason| matches!(reason, Reason::HigherTerm { .. } | Reason::Ignored { .. }))
     }
 
     /// A decision that adds, deletes, commits or applies entries.
@@ -194,7 +204,7 @@ impl StepContext<'_> {
     }
 
     /// The names of the entries that a server deletes in this step, if they have short names.
-    fn deleted_entries(&self, server: NodeId) -> Vec<Text> {
+    pub(super) fn deleted_entries(&self, server: NodeId) -> Vec<Text> {
         let deleted = self.reasons(server).find_map(|reason| match *reason {
             Reason::EntriesAccepted {
                 matched,

@@ -48,13 +48,6 @@ impl ActiveExample {
             awaits_break: self.has_break_before_next_stop(timeline),
             address,
             answer: self.shown_answer(),
-            lines: if is_at_stop && !self.is_running {
-                self.told.clone()
-            } else if self.is_between_stops(timeline) || self.is_running {
-                playhead.playback.director.earlier_lines()
-            } else {
-                Vec::new()
-            },
             reached: self.reached,
             is_running: self.is_running,
             has_left,

@@ -1,0 +1,262 @@
+//! Moves the reader through the lines of the passage at the cursor.
+//!
+//! A film plays by itself until the reader pauses or goes back. From then on it *waits*: playback pauses at the end of
+//! each line, until the reader presses Play.
+
+use playground_model::example::Outline;
+use playground_model::{Action, Lines, Staging};
+use raft_sim::Moment;
+
+use super::Session;
+use super::example::ActiveExample;
+use super::screening::{Passage, Screening};
+
+#[derive(Debug, Default)]
+pub(super) struct Reading {
+    pub(super) screening: Option<Screening>,
+    pub(super) waits: bool,
+    /// The [bounds](Passage::bounds) of the way to the embedding page's goal. They outlast the wait for the goal, so
+    /// that the reader can still go back.
+    goals: Vec<Moment>,
+}
+
+impl Reading {
+    /// Adds the way to a goal. It continues the passage if it begins at the previous goal.
+    pub(super) fn add_goal(&mut self, from: Moment, goal: Moment) {
+        if self.goals.last() != Some(&from) {
+            self.goals = vec![from];
+            self.screening = None;
+        }
+        if goal > from {
+            self.goals.push(goal);
+        }
+    }
+
+    pub(super) fn forget_goals(&mut self) {
+        self.goals.clear();
+        self.waits = false;
+    }
+
+    /// Forgets what an action at the `cursor` outdates. `is_pending` says whether a goal is yet to be reached.
+    pub(super) fn begin_action(&mut self, action: &Action, cursor: Moment, is_pending: bool) {
+        use Action::*;
+        let stays_in_film = matches!(
+            action,
+            Play | Resume
+                | Pause
+                | TogglePlay
+                | NextLine
+                | PreviousLine
+                | GoToLine(_)
+                | Forward
+                | Backward
+                | SkipToStop
+        );
+        let keeps_goals = if action.changes_cluster() {
+            action.is_intervention() && !is_pending && self.goals.last() <= Some(&cursor)
+        } else {
+            is_pending || stays_in_film || !action.moves_time()
+        };
+        if action.replaces_cluster() || *action == ReplayToStop {
+            self.screening = None;
+            self.waits = false;
+        }
+        if action.replaces_cluster() || !keeps_goals {
+            self.goals.clear();
+        }
+    }
+
+    fn passage_to_goal(&self, cursor: Moment) -> Option<Passage> {
+        let [start, .., end] = self.goals[..] else { return None };
+        (start..=end).contains(&cursor).then(|| Passage {
+            bounds: self.goals.clone(),
+            stop: None,
+        })
+    }
+}
+
+impl Session {
+    /// With reduced motion, Next and Back move by whole steps.
+    pub fn set_reduced_motion(&mut self, is_reduced: bool) {
+        if std::mem::replace(&mut self.has_reduced_motion, is_reduced) != is_reduced {
+            self.bench.scenes.invalidate_all();
+        }
+    }
+
+    /// Plans the film of the passage at the cursor if necessary, and finds the reader's place in it.
+    pub(super) fn update_screening(&mut self) {
+        let audience = (self.watched_layers, self.locale);
+        let passage = self.passage();
+        let old = self.reading.screening.take();
+        let Some(passage) = passage else { return };
+        let mut screening = match old.filter(|old| old.passage == passage) {
+            Some(old) if old.audience == audience => old,
+            old => self.plan_screening(passage, old.as_ref()),
+        };
+        screening.follow(self.timeline().moment());
+        if let Some((stop, open)) = screening.passage.stop.zip(self.example.open())
+            && open.has_reached(stop)
+        {
+            screening.finish();
+        }
+        self.reading.screening = Some(screening);
+    }
+
+    /// Plans the film again, because the example's lines have been translated.
+    pub(super) fn translate_screening(&mut self) {
+        if let Some(old) = self.reading.screening.take() {
+            self.reading.screening = Some(self.plan_screening(old.passage.clone(), Some(&old)));
+        }
+    }
+
+    fn plan_screening(&self, passage: Passage, old: Option<&Screening>) -> Screening {
+        let no_outline = Outline::default();
+        let outline = self.example.open().and_then(|open| match passage.stop {
+            Some(stop) => open.outline(stop),
+            None => open.next_outline(self.timeline()),
+        });
+        let audience = (self.watched_layers, self.locale);
+        let mut screening = Screening::new(passage, outline.unwrap_or(&no_outline), audience, self.timeline());
+        if let Some(old) = old {
+            screening.keep_place_of(old);
+        }
+        screening
+    }
+
+    /// The way to the goal, unless the example is heading for a caption instead.
+    fn passage(&self) -> Option<Passage> {
+        let cursor = self.timeline().moment();
+        let shown = self.reading.screening.as_ref();
+        let to_goal = self
+            .reading
+            .passage_to_goal(cursor)
+            .filter(|passage| match self.run_target() {
+                Some(caption) => {
+                    let is_revisited = shown.is_some_and(|shown| shown.passage == *passage && !shown.is_over());
+                    (self.stop_condition.is_waiting() || is_revisited) && passage.end() <= caption
+                }
+                None => true,
+            });
+        if to_goal.is_some() {
+            return to_goal;
+        }
+        let passage = self.example.open()?.passage(&self.bench.playhead)?;
+        // A film that has begun in the opening election keeps those lines when it gets to the example's usual start.
+        let continued = shown
+            .map(|shown| &shown.passage)
+            .filter(|shown| shown.stop == passage.stop && shown.bounds.ends_with(&passage.bounds));
+        Some(continued.cloned().unwrap_or(passage))
+    }
+
+    /// The screening, unless the speed is constant.
+    pub(super) fn paced_screening(&self) -> Option<&Screening> {
+        if self.bench.playhead.playback.is_paced() {
+            self.reading.screening.as_ref()
+        } else {
+            None
+        }
+    }
+
+    /// The screening, if Next and Back move by its lines.
+    fn steppable_screening(&self) -> Option<&Screening> {
+        let is_tour = self.example.open().is_some_and(ActiveExample::is_tour);
+        if is_tour || self.has_reduced_motion {
+            None
+        } else {
+            self.paced_screening()
+        }
+    }
+
+    pub(crate) fn lines(&self) -> Option<Lines> {
+        let screening = self.reading.screening.as_ref()?;
+        Some(Lines {
+            texts: screening.texts.clone(),
+            current: screening.line(),
+            were_shown: screening.was_shown || !screening.is_over(),
+            are_steppable: self.steppable_screening().is_some(),
+            wait_for_reader: self.waits_for_reader(),
+            lead_to_goal: screening.passage.stop.is_none(),
+        })
+    }
+
+    pub(super) fn waits_for_reader(&self) -> bool {
+        self.reading.waits && self.steppable_screening().is_some()
+    }
+
+    pub(super) fn staging(&self) -> Staging {
+        match self.paced_screening() {
+            Some(screening) if !self.has_reduced_motion => screening.staging(),
+            _ => Staging::default(),
+        }
+    }
+
+    pub(super) fn has_next_line(&self) -> bool {
+        self.steppable_screening().is_some_and(|screening| !screening.is_over())
+    }
+
+    pub(super) fn next_line(&mut self) {
+        let is_playing = self.is_playing();
+        let has_next_line = self.has_next_line();
+        let Reading { screening, waits, .. } = &mut self.reading;
+        let (Some(screening), true) = (screening, has_next_line) else {
+            return self.in_example(ActiveExample::run_to_next_stop);
+        };
+        if !is_playing {
+            *waits |= screening.has_begun();
+            screening.pass_seen_line();
+            return self.resume();
+        }
+        match screening
+            .following_line(*waits)
+            .and_then(|line| screening.go_to_start(line))
+        {
+            Some(moment) => self.move_in_film(moment),
+            None => self.skip_to_stop(),
+        }
+    }
+
+    pub(super) fn previous_line(&mut self) {
+        self.reading.waits = true;
+        match self.lines() {
+            Some(lines) if lines.can_go_back() => self.go_to_line(lines.earlier().len() - 1),
+            _ if self.example.open().is_some_and(|open| open.has_reached(0)) => {
+                self.reading.goals.clear();
+                self.in_example(ActiveExample::go_to_previous_stop);
+            }
+            _ => self.bench.playhead.pause(),
+        }
+    }
+
+    pub(super) fn go_to_line(&mut self, line: usize) {
+        if self.steppable_screening().is_some()
+            && let Some(screening) = &mut self.reading.screening
+            && let Some(moment) = screening.go_to_rest(line)
+        {
+            if let Some(stop) = screening.passage.stop {
+                self.in_example(|open, _| open.head_for(stop));
+            }
+            self.reading.waits = true;
+            self.bench.playhead.pause();
+            self.move_in_film(moment);
+        }
+    }
+
+    /// Going forward plays through the events, so that the embedding page hears of each.
+    fn move_in_film(&mut self, moment: Moment) {
+        let playhead = &mut self.bench.playhead;
+        if moment < playhead.timeline().moment() {
+            playhead.jump_to(moment);
+        } else {
+            playhead.play_to_moment(moment);
+        }
+        // If a step is due at the moment's time, the cursor is still at the previous step.
+        playhead.wait_until(moment.at);
+        self.settle_screening();
+    }
+
+    pub(super) fn settle_screening(&mut self) {
+        if let Some(screening) = &mut self.reading.screening {
+            screening.settle(self.bench.timeline().moment());
+        }
+    }
+}

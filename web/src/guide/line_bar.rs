@@ -1,0 +1,30 @@
+//! The thin bar that shows a step's lines and the reader's place among them.
+
+use playground_text::examples as words;
+use raft_playground::model::Lines;
+use raft_playground::session::Action;
+use yew::prelude::*;
+
+use crate::ui::Ui;
+
+/// One segment for each line. The keyboard has Back and Next instead, so the segments add no tab stops.
+pub(super) fn view(lines: Option<&Lines>, ui: &Ui) -> Html {
+    let Some(lines) = lines.filter(|lines| lines.are_steppable && lines.were_shown) else {
+        return Html::default();
+    };
+    let segment = |index: usize| {
+        // The line itself could give away what happens next.
+        let name = words::line_of(index as u64 + 1, lines.texts.len() as u64).text(ui.locale);
+        html! {
+            <button
+                class={(index < lines.earlier().len()).then_some("passed")}
+                aria-current={(lines.current == Some(index)).then_some("step")}
+                tabindex="-1"
+                title={name.clone()}
+                aria-label={name}
+                onclick={ui.click(Action::GoToLine(index))}
+            />
+        }
+    };
+    html! { <div class="line-bar">{ for (0..lines.texts.len()).map(segment) }</div> }
+}
