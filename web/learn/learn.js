@@ -5,11 +5,9 @@ import { attachExerciseListeners } from "./exercises.js";
 import { followFigures } from "./following.js";
 import { followMajorities } from "./majorities.js";
 import { offerOffline, runFromDisk } from "./offline.js";
-import { dropControlsOnPhones } from "./playback.js";
 
 followFigures();
 attachExerciseListeners();
 followMajorities();
-dropControlsOnPhones();
 if (location.protocol === "file:") runFromDisk();
 else addEventListener("load", offerOffline);
