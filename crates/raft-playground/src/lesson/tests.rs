@@ -69,7 +69,7 @@ impl Class {
         self.navigate(Some(Navigation::Act(action)));
     }
 
-    /// Applies a navigation and waits for the example to reach its caption. Returns false if there is no navigation.
+    /// Applies a navigation and waits for the example to pause. Returns false if there is no navigation.
     fn navigate(&mut self, navigation: Option<Navigation>) -> bool {
         match navigation {
             None => return false,
@@ -90,7 +90,7 @@ impl Class {
 
         // The range only limits the number of frames, so that a stuck example fails the test instead of hanging it.
         let mut ticks = 0..20_000;
-        while self.open_example().is_some_and(|open| open.is_running) {
+        while self.session.is_playing() && self.is_in_film() {
             ticks.next().expect("the example reaches its next caption");
             self.session.tick(LONG_FRAME_US);
         }
@@ -103,8 +103,22 @@ impl Class {
         true
     }
 
-    /// Returns whether the key had any effect.
+    fn is_in_film(&mut self) -> bool {
+        self.open_example().is_some_and(|open| open.is_running)
+    }
+
+    /// Presses a key through any lines, up to a caption or a moment. Returns whether it got there.
     fn press(&mut self, key: Key) -> bool {
+        for _ in 0..100 {
+            let had_effect = self.press_once(key);
+            if !had_effect || !self.is_in_film() {
+                return had_effect;
+            }
+        }
+        panic!("the key is stuck among the lines");
+    }
+
+    fn press_once(&mut self, key: Key) -> bool {
         let open = self.open_example();
         let remote = Remote {
             session: &self.session,
