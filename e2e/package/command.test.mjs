@@ -337,6 +337,7 @@ test("an image from release b27cf527 is still read, even if only its attribute h
 test("a narrated clip from release 49de3b65 is still drawn, and that release's stamps are still read", () => {
   const STAMP = /(?<=raft-playground frames )[0-9a-f]{64}/;
   const released = (extension) => readFileSync(repoPath(`e2e/package/released/49de3b65.${extension}`), "latin1");
+  installSharp();
   write("learner.raft", released("raft"));
   for (const format of ["gif", "png"]) {
     const name = `a.${format}`;
