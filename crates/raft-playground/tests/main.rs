@@ -9,6 +9,7 @@ mod controls;
 mod evidence;
 mod film;
 mod formats;
+mod frozen;
 #[path = "../../raft-core/tests/limit/mod.rs"]
 mod limit;
 mod logs;
