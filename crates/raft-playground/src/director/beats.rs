@@ -263,7 +263,9 @@ fn next_at_same_instant(draft: &Draft, footage: &Footage) -> Option<Moment> {
 fn outdated_at(draft: &Draft, footage: &Footage) -> Option<Moment> {
     let outdates = |later: &&Happening| {
         let is_about_subject = || later.who.iter().any(|&actor| draft.focus.names(actor));
-        later.what.changes_cluster() || (later.what.changes_state() && is_about_subject())
+        // Without a rule, a server can take back what the line says, such as its vote.
+        let may_contradict = !draft.is_authored && matches!(later.what, What::Without(..));
+        later.what.changes_cluster() || ((later.what.changes_state() || may_contradict) && is_about_subject())
     };
     Some(footage.happenings_after(draft.last).iter().find(outdates)?.moment)
 }
