@@ -20,7 +20,7 @@ pub struct Cast {
     pub mixed_indexes: Vec<u64>,
     /// The label of the write that the example is about, which keeps its column in the trays.
     pub subject: Option<String>,
-    /// Whether a caption names or points at an index.
+    /// Whether a caption or a line names or points at an index.
     pub names_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.
     pub is_busy: bool,

@@ -60,7 +60,7 @@ impl Picture {
         }
     }
 
-    /// Numbers the columns if a caption or a highlight names an index.
+    /// Numbers the columns if a caption, a line or a highlight names an index.
     pub(super) fn draw_indexes(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
         let is_index = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
         if !scene.cast().is_some_and(|cast| cast.names_indexes) && !self.highlight.targets().any(is_index) {

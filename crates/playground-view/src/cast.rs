@@ -31,9 +31,10 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
         clients: play.world.clients().len(),
         members_change: commands
             .any(|command| matches!(command, Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. })),
-        names_indexes: stops
-            .iter()
-            .any(|stop| !stop.entries.is_empty() || names_an_index(&stop.text)),
+        names_indexes: stops.iter().any(|stop| {
+            let mut lines = stop.outline.narration.iter();
+            !stop.entries.is_empty() || names_an_index(&stop.text) || lines.any(|line| names_an_index(&line.text))
+        }),
         ..Cast::default()
     };
 

@@ -192,7 +192,9 @@ impl Twin {
     fn play(rule: Rule, scenario: &Scenario, history: &PlayedScenario) -> Twin {
         let last_stop = history.play.stops.last();
         let end = last_stop.map_or(history.play.end, |stop| stop.moment).at;
-        let play = scenario.clone().with_all_rules().play();
+        let mut play = scenario.clone().with_all_rules().play();
+        // The author's lines tell the history with the rule off.
+        play.narration.clear();
         let ends = Endings {
             off: HistoryEnd::of(&history.play.recording, end),
             on: HistoryEnd::of(&play.recording, end),
