@@ -58,6 +58,7 @@ jobs:
           - name: scenarios and traces
             run: |
               cargo xtask play crates/raft-scenario/scenarios/puzzles/not-yet.raft --search 2000
+              cargo xtask lines --lang zh
               cargo xtask play crates/raft-scenario/scenarios/elections/split-vote.raft --events --trace my.jsonl
               cargo xtask trace my.jsonl
               cargo install --locked --path crates/raft-trace

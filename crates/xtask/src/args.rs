@@ -12,8 +12,8 @@ use clap::{Arg, ArgAction, Command, Error, value_parser};
 use crate::flags::Flags;
 use crate::process::TaskResult;
 use crate::{
-    bench, check, figure16, fuzz, libraries, package, page, play, rules, screenshots, serve, servers, site, size,
-    systems, test, trace, trunk, verify,
+    bench, check, figure16, fuzz, libraries, lines, package, page, play, rules, screenshots, serve, servers, site,
+    size, systems, test, trace, trunk, verify,
 };
 
 /// Carries out a command.
@@ -84,6 +84,7 @@ fn commands() -> Vec<(Command, CommandFn)> {
         (figure16(), figure16::run),
         (fuzz(), fuzz::run),
         (play(), play::run),
+        (lines(), lines::run),
         (trace(), trace::run),
         (libraries(), libraries::run),
         (servers(), servers::run),
@@ -238,6 +239,25 @@ fn figure16() -> Command {
         "Measure how long elections take and compare the results with Figure 16 of \
                 the Raft paper",
     )
+}
+
+fn lines() -> Command {
+    Command::new("lines")
+        .about("Print the title, lines and captions of each built-in example")
+        .after_help("Example: cargo xtask lines pre-vote figure-7 --lang zh")
+        .arg(
+            Arg::new("examples")
+                .value_name("ID")
+                .num_args(1..)
+                .help("Print only these examples"),
+        )
+        .arg(
+            Arg::new("lang")
+                .long("lang")
+                .value_name("TAG")
+                .default_value("en")
+                .help("The language, such as zh"),
+        )
 }
 
 fn play() -> Command {

@@ -14,6 +14,7 @@ mod files;
 mod flags;
 mod fuzz;
 mod libraries;
+mod lines;
 mod metadata;
 mod native;
 mod notices;

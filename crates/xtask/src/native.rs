@@ -1,9 +1,12 @@
-//! Runs tests under cargo, with a dot for each test, and names the failed ones at the end.
+//! Builds and runs native code under cargo. Tests print a dot each, and the failed ones are named at the end.
 
 use std::io::{self, Read, Write};
+use std::path::PathBuf;
 use std::process::Command;
 
+use crate::artifacts::Artifacts;
 use crate::process::{self, TaskResult};
+use crate::say;
 
 /// The crates that the page is made of, except `web`, which is built only for WebAssembly.
 /// Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
@@ -24,6 +27,17 @@ pub(crate) const PAGE_CRATES: [&str; 11] = [
 /// The options of cargo that select them. Commands that use this selection share one build.
 pub(crate) fn page_crates() -> String {
     PAGE_CRATES.map(|name| format!("-p {name}")).join(" ")
+}
+
+/// Builds an example of the page's crates in the same way as the tests, so that it reuses their build.
+pub(crate) fn build_example(name: &str) -> Result<PathBuf, String> {
+    let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
+    if !process::root().join("target/suite/examples").join(&file).is_file() {
+        say::note("building the player: a few minutes the first time");
+    }
+    let packages = page_crates();
+    let build = format!("build --quiet --locked --profile suite {packages} --example {name}");
+    Artifacts::build(process::cargo(&build))?.file(&file)
 }
 
 /// `cargo test` in the profile that the stages share, so that nothing is compiled twice.

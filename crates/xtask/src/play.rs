@@ -3,18 +3,17 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::artifacts::Artifacts;
 use crate::flags::Flags;
+use crate::native;
 use crate::process::{self, TaskResult};
 use crate::serve::DEFAULT_PORT;
-use crate::{native, say};
 
 // The player's exit codes.
 const HAS_FAILURES: i32 = 1;
 const UNPLAYABLE: i32 = 2;
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
-    let player = build_player()?;
+    let player = native::build_example("play")?;
     let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
     let status = command(&player, file, flags).status();
     let status = status.map_err(|error| format!("the scenario player could not be started: {error}"))?;
@@ -25,17 +24,6 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         Some(UNPLAYABLE) => Err(format!("{file} cannot be played: see above")),
         _ => Err(format!("the scenario player failed ({status})")),
     }
-}
-
-/// Builds the player in the same way as the tests, so that it reuses their build.
-fn build_player() -> Result<PathBuf, String> {
-    let name = format!("play{}", std::env::consts::EXE_SUFFIX);
-    if !process::root().join("target/suite/examples").join(&name).is_file() {
-        say::note("building the player: a few minutes the first time");
-    }
-    let packages = native::page_crates();
-    let build = format!("build --quiet --locked --profile suite {packages} --example play");
-    Artifacts::build(process::cargo(&build))?.file(&name)
 }
 
 fn command(player: &Path, file: &Path, flags: &Flags) -> Command {
