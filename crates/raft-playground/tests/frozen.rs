@@ -9,7 +9,10 @@ use raft_playground::view::library;
 
 #[test]
 fn no_history_step_or_question_has_changed() {
-    let examples = library(Lang::En).chapters.into_iter().flat_map(|chapter| chapter.examples);
+    let examples = library(Lang::En)
+        .chapters
+        .into_iter()
+        .flat_map(|chapter| chapter.examples);
     let examples = examples.flat_map(|example| [example.with_rule.clone(), Some(example)]);
     let actual: Vec<String> = examples.flatten().map(|example| row(&example)).collect();
     let frozen: Vec<String> = include_str!("frozen.txt").lines().map(str::to_owned).collect();

@@ -8,7 +8,7 @@ use raft_playground::session::{Action, Session, Wait};
 use raft_playground::view::library;
 
 use super::viewer::{Viewing, watch};
-use super::{at_stop, quiet_cluster, watch_after};
+use super::{at_stop, quiet_cluster, unnarrated_at_stop, watch_after};
 use crate::authoring::played;
 
 /// The way to a script's first caption. S1 leads three servers.
@@ -20,7 +20,10 @@ pub(super) fn watch_script(script: &str) -> Viewing {
 
 #[test]
 fn actions_at_one_instant_are_shown_in_turn_and_like_ones_together() {
-    let viewing = watch_after(&mut at_stop("persist-before-acknowledge", 0), Action::NextStop);
+    let viewing = watch_after(
+        &mut unnarrated_at_stop("persist-before-acknowledge", 0),
+        Action::NextStop,
+    );
     assert_eq!(
         viewing.texts()[..3],
         ["S1 and S2 crash.", "S2 restarts without x=1.", "S3 is reconnected."]
@@ -32,7 +35,7 @@ fn actions_at_one_instant_are_shown_in_turn_and_like_ones_together() {
 
 #[test]
 fn a_step_without_any_time_in_it_is_still_played() {
-    let mut session = at_stop("refused-change", 0);
+    let mut session = unnarrated_at_stop("refused-change", 0);
     let from_us = session.now_us();
     let viewing = watch_after(&mut session, Action::NextStop);
     assert_eq!(viewing.texts(), ["S2 refuses to remove S4: it is not the leader."]);

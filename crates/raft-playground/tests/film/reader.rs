@@ -6,7 +6,7 @@ use raft_playground::session::{Action, Session, Wait};
 use raft_playground::view::library;
 
 use super::viewer::watch;
-use super::{at_stop, quiet_cluster, watch_after};
+use super::{at_stop, quiet_cluster, unnarrated_at_stop, watch_after};
 use crate::controls::Controls;
 
 /// The step's number, and the index of the line on screen unless the caption is.
@@ -71,7 +71,7 @@ fn next_and_back_visit_every_line_of_every_example_at_the_same_moments() {
 
 #[test]
 fn a_film_plays_by_itself_until_the_reader_pauses_and_again_after_play() {
-    let mut session = at_stop("persist-before-acknowledge", 0);
+    let mut session = unnarrated_at_stop("persist-before-acknowledge", 0);
     session.update(Action::NextLine);
     watch(&mut session, |_, seconds| seconds > 0.2);
     session.update(Action::NextLine);
@@ -109,7 +109,7 @@ fn seeking_shows_the_line_of_the_moment() {
 
 #[test]
 fn seeking_picks_the_last_of_the_lines_that_share_a_time() {
-    let mut session = at_stop("persist-before-acknowledge", 1);
+    let mut session = unnarrated_at_stop("persist-before-acknowledge", 1);
     session.update(Action::GoToLine(0));
     let us = session.now_us();
     session.seek_to_us(us);
