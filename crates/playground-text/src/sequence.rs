@@ -13,6 +13,7 @@ crate::texts! {
     arrow(from: Text, to: Vec<Text>, said: &str) = "{from} to {to}: {said}", "{from} 发给 {to}：{said}";
     client = "client", "客户端";
     the_operator = "operator", "管理员";
+    operator_in_short = "ops", "运维";
     numbered_client(client) = "client C{client}", "客户端 C{client}";
 
     with_space(one: Text, next: Text) = "{one} {next}", "{one} {next}";

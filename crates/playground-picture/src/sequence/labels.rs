@@ -51,11 +51,14 @@ impl Subject<'_> {
         clients.count() == 1 && (!caption_chooses_lifelines || example_has_one_client)
     }
 
-    /// A lifeline's name for a narrow column, where a numbered client becomes `C1`.
+    /// A lifeline's name for a narrow column, where a numbered client becomes `C1` and the operator `ops`.
     pub(super) fn short_name_of(&self, actor: Actor, lifelines: &[Actor]) -> String {
         let name = self.name_of(actor, lifelines);
         match actor {
             Actor::Client(client) if name == self.localize(&words::numbered_client(client)) => format!("C{client}"),
+            Actor::Operator if name == self.localize(&words::the_operator()) => {
+                self.localize(&words::operator_in_short())
+            }
             _ => name,
         }
     }

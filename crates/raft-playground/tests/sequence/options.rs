@@ -84,6 +84,14 @@ fn a_failed_condition_is_no_success() {
 }
 
 #[test]
+fn a_narrow_column_does_not_cut_the_name_of_the_operator() {
+    let mut session = played(&format!("{ELECTED}+10 ms: add voter S4\n+100 ms: say: Done.")).unwrap();
+    let drawing = draw_session(&mut session, Layers::DEFAULT, 300.0, Lang::En);
+    let mut shapes = drawing.heads.iter().flat_map(|head| &head.shapes);
+    assert!(shapes.any(|shape| matches!(shape, Shape::Label(label) if label.text == "ops")));
+}
+
+#[test]
 fn the_operator_has_a_lifeline_unless_the_author_leaves_it_out() {
     let script = format!(
         "{ELECTED}+10 ms\n  begin the diagram\n  note on S4: waiting\n  add voter S4\n\
