@@ -47,6 +47,11 @@ impl Picture {
                 let block = columns.block(tray, run[0], run[run.len() - 1]);
                 marks.extend(block.map(spot));
             }
+            // An empty slot is only framed, because a filled one would look like an entry.
+            let missing = indexes.iter().filter(|&&index| index > tail.last_index);
+            for slot in missing.filter_map(|&index| columns.slot(tray, index)) {
+                marks.push(Mark::plate(slot, slot.height / 6.0, Some(PANEL), None));
+            }
         }
     }
 
