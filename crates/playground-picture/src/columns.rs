@@ -222,8 +222,13 @@ impl Picture {
     /// An entry in the style of the columns.
     fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
         let names_term = columns.names_terms || Some(entry.term) != columns.newest_term;
-        let chip = if columns.hides_no_ops {
-            self.chip(&entry.without_no_op_label(), detail, names_term, width_max)
+        let entry = if columns.hides_no_ops {
+            &entry.without_no_op_label()
+        } else {
+            entry
+        };
+        let chip = if detail == Detail::Mini && self.ring.has_entry_labels() && !columns.are_blocks {
+            self.one_line_chip(entry, width_max)
         } else {
             self.chip(entry, detail, names_term, width_max)
         };

@@ -5,7 +5,7 @@
 //! and outline show its state, such as committed or not on disk (see [`entry_box`]).
 //!
 //! The text depends on how much [`Detail`] there is room for. At `Full`, a write reads "x=1" above "term 2". `Compact`
-//! and `Small` shorten the term to "T2", and `Mini` has no text.
+//! and `Small` shorten the term to "T2", and `Mini` has one line at most.
 
 use playground_model::{EntryState, EntryView, Layer, MemberChange, NO_OP_LABEL};
 use playground_text::{Lang, controls, picture as words, ring};
@@ -62,6 +62,18 @@ impl Picture {
             differs: entry.differs && self.layers.has(Layer::Details),
             is_stack: false,
         }
+    }
+
+    /// An entry with one line of text, for the low trays of [`Detail::Mini`].
+    pub(super) fn one_line_chip(&self, entry: &EntryView, width_max: f64) -> Chip {
+        let mut chip = self.chip(entry, Detail::Small, false, width_max);
+        if let (Some(change), Some(&(_, font))) = (entry.change, chip.lines.first()) {
+            let text = font.abridged(&self.localize(&change.text()), width_max - PADDING);
+            chip = chip.widened(font.width(&text) + PADDING);
+            chip.lines = vec![(text, font)];
+        }
+        chip.size[1] = tenths(Detail::Mini.metrics().log_height);
+        chip
     }
 
     /// An entry's lines of text, before they are shortened. An entry without a label shows its term instead.

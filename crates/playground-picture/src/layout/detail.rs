@@ -7,7 +7,7 @@ use super::Font;
 /// How much detail a ring has room for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Detail {
-    /// Entries are colored blocks, and cards have no notes.
+    /// Cards have no notes. Entries are colored blocks, or have one line of text if the cards are wide.
     Mini,
     /// Like `Compact`, in the smallest readable size.
     Small,

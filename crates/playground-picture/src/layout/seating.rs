@@ -51,6 +51,8 @@ const TRIANGLE_ASPECTS: [f64; 3] = [ASPECT_MAX, 1.4, 1.0];
 const WIDER_CARDS: [f64; 4] = [1.5, 1.3, 1.13, 1.06];
 /// Wider cards must leave at least this share of the distance between neighbors.
 const SPACING_KEPT_MIN: f64 = 0.9;
+/// Making room for the entries' text must leave at least this share of the scale.
+const SCALE_KEPT_MIN: f64 = 0.88;
 /// An area counts as flat if its width is more than this many times its height.
 const FLAT_ASPECT: f64 = 1.35;
 
@@ -74,6 +76,15 @@ impl Ring {
         ring.place_surroundings();
         ring
     }
+
+    /// Whether the trays have room for the entries' text. The smallest cards do only at their widest.
+    pub fn has_entry_labels(&self) -> bool {
+        self.detail > Detail::Mini || self.card_width >= WIDER_CARDS[0] * self.metrics().card_width
+    }
+
+    fn is_flat(&self) -> bool {
+        self.frame.width > FLAT_ASPECT * self.frame.height
+    }
 }
 
 fn largest_that_fits(spec: RingSpec) -> Ring {
@@ -84,11 +95,29 @@ fn largest_that_fits(spec: RingSpec) -> Ring {
         for scale in range.scales() {
             let empty_ring = ring_without_seats(spec.clone(), range.detail, scale);
             if let Some(ring) = find_best_seating(empty_ring) {
-                return with_wider_cards(ring);
+                return with_entry_labels(&ring).unwrap_or_else(|| with_wider_cards(ring));
             }
         }
     }
     crowded_ring(spec)
+}
+
+/// In a flat area, such as a phone in landscape, readable entries are worth shorter links and a slightly smaller scale.
+fn with_entry_labels(ring: &Ring) -> Option<Ring> {
+    if ring.has_entry_labels() || !ring.is_flat() || !ring.spec.has_logs {
+        return None;
+    }
+    let range = ScaleRange {
+        detail: ring.detail,
+        largest: ring.scale,
+        smallest: ring.scale * SCALE_KEPT_MIN,
+    };
+    range.scales().find_map(|scale| {
+        find_best_seating(Ring {
+            card_width: ring.card_width * WIDER_CARDS[0],
+            ..ring_without_seats(ring.spec.clone(), ring.detail, scale)
+        })
+    })
 }
 
 /// Gives spare width to the narrow cards of a small ring, so that they show more entries and longer notes.
@@ -119,7 +148,7 @@ fn find_best_seating(mut ring: Ring) -> Option<Ring> {
     let servers = ring.spec.seats();
 
     // A card beside the top server makes the picture lopsided, which is only worth it in a wide, flat area.
-    let is_flat = servers > 1 && ring.frame.width > FLAT_ASPECT * ring.frame.height;
+    let is_flat = servers > 1 && ring.is_flat();
 
     let aspects: &[f64] = if servers == 3 { &TRIANGLE_ASPECTS } else { &[ASPECT_MAX] };
 

@@ -331,3 +331,12 @@ fn a_large_trace_or_a_tiny_area_still_has_a_seat_for_everyone() {
         assert!(ring.seats.iter().all(|seat| seat.center.length().is_finite()));
     }
 }
+
+#[test]
+fn entries_keep_their_text_on_a_phone_in_landscape() {
+    let mut session = session_at("at 0 ms: time out S1\nat 100 ms: write x=1", 1_000);
+    for size in [(414.0, 245.0), (367.0, 197.0)] {
+        let words = words(&draw(&mut session, &still(size, Lang::En)));
+        assert_eq!(words.iter().filter(|word| word.text == "x=1").count(), 5, "{size:?}");
+    }
+}
