@@ -104,3 +104,10 @@ test("a frame of a released height shows the whole playground, also with details
   expect(ring.x + ring.width).toBeLessThanOrEqual(details.x);
   await expect(playground.button(t("controls.play"))).toBeInViewport({ ratio: 1 });
 });
+
+test("a link that has just been cut shows one hint", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await playground.host.locator('[data-link="1 2"] .link-hit').click({ force: true });
+  await expect(playground.host.locator(".barrier .link-hint")).toBeVisible();
+  await expect(playground.host.locator(".link-hint:visible")).toHaveCount(1);
+});

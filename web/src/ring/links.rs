@@ -54,6 +54,8 @@ pub(crate) fn view(props: &Props) -> Html {
             class="links"
             role="group"
             aria-label={cluster::links().text(props.ui.locale)}
+            // A new barrier can appear under a pointer that has not moved.
+            onpointerover={highlight_nearest(Rc::clone(&props.picture.ring))}
             onpointermove={highlight_nearest(Rc::clone(&props.picture.ring))}
         >
             { for props.links.iter().map(|link| {
@@ -63,7 +65,7 @@ pub(crate) fn view(props: &Props) -> Html {
             // Barriers are drawn above all the lines.
             { shapes::group("barriers", &props.picture.barriers(&props.links)) }
             <g aria-hidden="true">
-                { for barriers.into_iter().map(|target| barrier_target(target, &props.ui)) }
+                { for barriers.into_iter().map(|target| barrier_target(target, props)) }
             </g>
         </g>
     }
@@ -71,7 +73,8 @@ pub(crate) fn view(props: &Props) -> Html {
 
 /// A barrier's click target, which heals its link, or the whole network if the barrier is a wall. The keyboard needs no
 /// such target, because it reaches every link and the Heal button.
-fn barrier_target(BarrierTarget { path, middle, link }: BarrierTarget, ui: &Ui) -> Html {
+fn barrier_target(BarrierTarget { path, middle, link }: BarrierTarget, props: &Props) -> Html {
+    let ui = &props.ui;
     let heal = link.map_or(Action::Do(Command::HealAll), |(a, b)| Action::ToggleLink { a, b });
     let on_menu = link.map(|(a, b)| {
         ui.on(move |event: MouseEvent| {
@@ -79,11 +82,16 @@ fn barrier_target(BarrierTarget { path, middle, link }: BarrierTarget, ui: &Ui) 
             Action::Select(Selection::Link(a, b))
         })
     });
+    let cut_link = props.links.iter().find(|view| link == Some((view.a, view.b)));
     let (x, y) = (tenths(middle.x).to_string(), tenths(middle.y).to_string());
     html! {
         <g class="barrier" onclick={ui.click(heal)} oncontextmenu={on_menu}>
             <path class="link-hit" d={path} />
-            <text class="link-hint" {x} {y} dy="-1.2em">{ cluster::click_to_heal().text(ui.locale) }</text>
+            if let Some(link) = cut_link {
+                { click_hint(link, props) }
+            } else {
+                <text class="link-hint" {x} {y} dy="-1.2em">{ cluster::click_to_heal().text(ui.locale) }</text>
+            }
         </g>
     }
 }
@@ -163,13 +171,13 @@ fn link_button(link: &LinkView, selected: bool, tab_stop: bool, props: &Props) -
         >
             <line class="link-hit" {x1} {y1} {x2} {y2} />
             { shapes::group("link-line", [&props.picture.link(link)]) }
-            { click_hint(link, from.toward(to, 0.5), props) }
+            { click_hint(link, props) }
         </g>
     }
 }
 
 /// The text beside a link's middle that says what a click does.
-fn click_hint(link: &LinkView, middle: Point, props: &Props) -> Html {
+fn click_hint(link: &LinkView, props: &Props) -> Html {
     let ui = &props.ui;
     let hint = if link.is_cut() {
         cluster::click_to_heal()
@@ -177,8 +185,12 @@ fn click_hint(link: &LinkView, middle: Point, props: &Props) -> Html {
         cluster::click_to_cut()
     }
     .text(ui.locale);
+    let [from, to] = props.picture.ring.link(link.a, link.b);
+    let middle = from.toward(to, 0.5);
+    // A cut link's hint leaves room for the barrier and its label.
+    let distance = if link.is_cut() { 2.0 } else { 1.0 };
     // Use the link's inner side, because the cards are on its outer side.
-    let inward = middle.direction(props.picture.ring.hub());
+    let inward = middle.direction(props.picture.ring.hub()) * distance;
     let at = middle + Point::new(HINT_OFFSET_X * inward.x, HINT_OFFSET_Y * inward.y);
     let (x, y) = (tenths(at.x).to_string(), tenths(at.y).to_string());
     html! {
