@@ -116,6 +116,15 @@ test("a search without results offers the chapters", async ({ page }) => {
   await expect(playground.host.locator(".examples summary").first()).toBeVisible();
 });
 
+test("the menu opens at the open example, and a choice by keyboard focuses Next", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const playground = await Playground.openPaused(page, "index.html#example=three-groups-of-three&step=1");
+  await playground.button(t("examples.examples")).click();
+  await expect(playground.host.locator(".examples [aria-current]")).toBeInViewport();
+  await playground.host.locator(".examples [aria-current] + button").press("Enter");
+  await expect(playground.button(t("examples.next"))).toBeFocused();
+});
+
 test("a wrong name in a link is reported", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await page.evaluate(() => (location.hash = "#example=two-kings"));

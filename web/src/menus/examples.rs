@@ -5,16 +5,19 @@
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use playground_text::{Lang, controls, examples as words, first_steps, practice, problems};
 use raft_playground::model::example::{Chapter, Example};
 use raft_playground::model::library::{Library, SearchHit};
 use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement};
+use wasm_bindgen::closure::Closure;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 use crate::ui::solved::Solved;
-use crate::ui::{Intent, Ui, dom};
+use crate::ui::{Intent, Ui, dom, translation};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -37,7 +40,7 @@ pub(crate) fn list(props: &Props) -> Html {
     });
     let search = words::search().text(ui.locale);
     let content = match &props.library {
-        Some(library) => content(props, library),
+        Some(library) => html! { <AtOpenExample>{ content(props, library) }</AtOpenExample> },
         None if props.has_failed => html! {
             <>
                 <p role="alert">{ words::not_loaded().text(ui.locale) }</p>
@@ -59,6 +62,41 @@ pub(crate) fn list(props: &Props) -> Html {
             { content }
         </div>
     }
+}
+
+/// Reveals the open example among its children when they first appear, and each time the menu opens.
+#[component]
+fn AtOpenExample(props: &ChildrenProps) -> Html {
+    translation::before_render();
+    let list = use_node_ref();
+    use_effect_with(list.clone(), |list| {
+        let menu = list.cast::<Element>().and_then(|list| list.closest(".popover").ok()?);
+        let listening = menu.map(|menu| {
+            reveal_open_example(&menu);
+            let target = menu.clone().unchecked_into::<HtmlElement>();
+            let listener = Closure::<dyn Fn()>::new(move || reveal_open_example(&menu));
+            target.set_ontoggle(Some(listener.as_ref().unchecked_ref()));
+            (target, listener)
+        });
+        move || {
+            if let Some((target, _listener)) = listening {
+                target.set_ontoggle(None);
+            }
+        }
+    });
+    html! { <div ref={list}>{ props.children.clone() }</div> }
+}
+
+/// Expands the open example's chapter and scrolls the example to the middle of the menu.
+fn reveal_open_example(menu: &Element) {
+    let Some(example) = dom::find(menu, ":popover-open details [aria-current]") else {
+        return;
+    };
+    if let Ok(Some(chapter)) = example.closest("details") {
+        let _ = chapter.set_attribute("open", "");
+    }
+    let area = dom::bounds(menu);
+    dom::scroll_down(menu, dom::bounds(&example).top() - area.top() - area.height() / 2.0);
 }
 
 /// In the search field, Enter opens the first result and the down arrow focuses it.
@@ -180,14 +218,26 @@ fn search_results(props: &Props, found: &[SearchHit]) -> Html {
 
 /// One example. A search result also shows the matching question and its answer.
 fn example_button(props: &Props, example: &Rc<Example>, question: Option<usize>) -> Html {
-    let is_open = props.open.as_ref() == Some(&example.id);
-    let on_click = props.ui.click(match question {
+    // The variant with the rule on is not listed by itself.
+    let mut variants = std::iter::once(example).chain(&example.with_rule);
+    let is_open = variants.any(|variant| props.open.as_ref() == Some(&variant.id));
+    let open = props.ui.click(match question {
         Some(question) => Intent::OpenAnswer(example.id.clone(), question),
         None => Intent::Act(Action::OpenExample {
             example: example.clone(),
             stop: 0,
         }),
     });
+    let on_click = move |event: MouseEvent| {
+        // `detail` counts clicks, and is 0 if a key pressed the button.
+        if event.detail() == 0
+            && let Some(root) = dom::closest(&event, ".playground")
+        {
+            // Runs after the example has been rendered.
+            Timeout::new(0, move || focus_example(&root)).forget();
+        }
+        open.emit(event);
+    };
     // An example can be found both by its title and by a question.
     let key = format!("{} {}", example.id, question.is_some());
     let question = question.map(|index| &example.questions[index]);
@@ -213,5 +263,13 @@ fn example_button(props: &Props, example: &Rc<Example>, question: Option<usize>)
                 </small>
             }
         </button>
+    }
+}
+
+/// Focuses the open example's Next button, or else a puzzle's task or the tour's first button.
+fn focus_example(root: &Element) {
+    let next = dom::find(root, ":is(.example .ways, .figure-row) .primary");
+    if let Some(target) = next.or_else(|| dom::find(root, ".puzzle .said, .example .ways button")) {
+        dom::focus_without_scrolling(&target);
     }
 }
