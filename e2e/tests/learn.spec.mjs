@@ -354,3 +354,16 @@ test.describe("without JavaScript", () => {
     }
   });
 });
+
+test("a guess can be answered before its step has finished playing", async ({ page }) => {
+  await openTutorial(page, "learn.html");
+  const figure = await reachFigure(page, "split");
+  const guess = figure.scene.locator(".exercise");
+  // The step never gets to its goal.
+  await figure.host.evaluate((element) => {
+    element.command = () => new Promise(() => delete element.command);
+  });
+  await guess.locator("legend button").click();
+  await guess.getByRole("button", { name: "The new leader’s x=2" }).click();
+  await expect(guess).toHaveAttribute("data-verdict", "right");
+});

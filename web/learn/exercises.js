@@ -4,7 +4,7 @@
 //
 // - A guess (`data-run`) has a button for each choice, with a condition in `data-if`. Choosing runs the commands in
 //   `data-run` and then checks which condition holds. With `data-needs`, the first guess can only be made while that
-//   condition holds.
+//   condition holds, or once the reader has pressed the last command before the choices, which leads there.
 // - A goal (`data-goal`) is solved once the reader has made that condition hold.
 // - An event exercise (`data-event`) is solved when the figure fires that event. If `data-figure` names a number in the
 //   event's detail, that number must not exceed `data-at-most`.
@@ -13,6 +13,12 @@
 
 import { evaluateConditions, fillPlaceholders, playgroundOf, queryAll, sceneOf, sentencesOf } from "./parts.js";
 import { noteDone, showProgress } from "./progress.js";
+
+/**
+ * The guesses whose figure was last told to play to their `data-needs`.
+ * @type {WeakSet<HTMLElement>}
+ */
+const preparedGuesses = new WeakSet();
 
 export function attachExerciseListeners() {
   showProgress();
@@ -24,7 +30,7 @@ export function attachExerciseListeners() {
     }
   }
 
-  for (const exercise of queryAll(document, ".exercise[data-needs]")) setChoicesEnabled(exercise, false);
+  for (const exercise of queryAll(document, ".exercise[data-needs]")) awaitPreparation(exercise);
   document.addEventListener("raft-change", updateUnansweredGuesses);
 
   // A section without an exercise is done once the reader has run one of its commands.
@@ -42,6 +48,24 @@ export function attachExerciseListeners() {
 }
 
 /**
+ * Disables a guess until the reader presses the command that prepares it. The reader can then answer while that command
+ * still plays, because `data-run` sets its own scene.
+ * @param {HTMLElement} exercise
+ */
+function awaitPreparation(exercise) {
+  setChoicesEnabled(exercise, false);
+  const scene = sceneOf(exercise);
+  const preparation = queryAll(scene, ":is(.text, legend) [commandfor]").at(-1);
+  for (const command of queryAll(scene, "[commandfor]")) {
+    command.addEventListener("click", (event) => {
+      if (command === preparation) preparedGuesses.add(exercise);
+      else preparedGuesses.delete(exercise);
+      updateUnansweredGuesses(event);
+    });
+  }
+}
+
+/**
  * Enables or disables the unanswered guesses of a figure that has changed, according to their `data-needs`. A condition
  * that cannot be evaluated does not block the reader.
  * @param {Event} event
@@ -52,7 +76,7 @@ async function updateUnansweredGuesses({ target }) {
       ?.holds(exercise.dataset.needs ?? "")
       .catch(() => true);
     // The reader may have guessed during the wait.
-    if (!exercise.dataset.turn) setChoicesEnabled(exercise, Boolean(isReady));
+    if (!exercise.dataset.turn) setChoicesEnabled(exercise, isReady || preparedGuesses.has(exercise));
   }
 }
 
