@@ -16,7 +16,8 @@ test.beforeEach(async ({ page, watch }) => {
   await page.addInitScript((cause) => {
     const { requestAnimationFrame: request } = globalThis;
     globalThis.requestAnimationFrame = (callback) => {
-      if (sessionStorage.getItem("trap") && /wasm/.test(new Error().stack)) throw new WebAssembly.RuntimeError(cause);
+      const Trap = globalThis.Trap ?? WebAssembly.RuntimeError;
+      if (sessionStorage.getItem("trap") && /wasm/.test(new Error().stack)) throw new Trap(cause);
       return request(callback);
     };
   }, CAUSE);
@@ -71,8 +72,9 @@ test("a fault that repeats offers a link and a new cluster", async ({ page }) =>
   await expect(playground.label(1), "Back returns to the move").toContainText(t("ring.crashed"));
 });
 
-test("a stopped page opens the next link", async ({ page }) => {
+test("a stack overflow stops the page, which still opens the next link", async ({ page }) => {
   const playground = await makeMove(page);
+  await page.evaluate(() => void (globalThis.Trap = RangeError));
   await playground.call("pause");
   await trapDuringPlayback(page, playground);
   await setTrap(page, false);
@@ -108,6 +110,21 @@ test("a reload restores the move after the tab has crashed, but not into a secon
   await expect(playground.button(t("problems.start_fresh"))).toBeVisible();
   await playground.button(t("problems.reload")).click();
   await expect(playground.label(1)).toContainText(t("ring.crashed"));
+});
+
+test("a tab that is duplicated right after a reload has not crashed", async ({ page, context }) => {
+  const playground = await makeMove(page);
+  // Keep the marks that the page would remove when it is left, or after a few seconds.
+  await page.addInitScript(() => (Storage.prototype.removeItem = () => {}));
+  await reloadAsAfterCrash(page);
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+
+  const items = await page.evaluate(() => ({ ...sessionStorage }));
+  expect(items).toHaveProperty("raft-playground-restoring");
+  const tab = await context.newPage();
+  await tab.addInitScript((items) => Object.assign(sessionStorage, items), items);
+  const duplicate = await Playground.open(tab, page.url());
+  await expect(duplicate.label(1)).toContainText(t("ring.crashed"));
 });
 
 test("a tab that crashed under release 49de3b65 gets its move back", async ({ page, baseURL }) => {

@@ -6,6 +6,9 @@ import { beforeRender } from "./translation.js";
 
 /** @typedef {typeof import("./web.js")} Web */
 
+// A stack overflow is a `RangeError`, or an `InternalError` in Firefox.
+const TRAP_NAMES = ["RuntimeError", "RangeError", "InternalError"];
+
 /** @type {Promise<Web> | undefined} */
 let program;
 /**
@@ -72,8 +75,11 @@ export function stopProgram(reason) {
 function watchForTraps(web) {
   const idlePosition = web.stackPosition();
   const check = (/** @type {unknown} */ error) => {
-    // The host page may run WebAssembly of its own, whose traps leave our stack alone.
-    if (error instanceof WebAssembly.RuntimeError && web.stackPosition() !== idlePosition) stopProgram(String(error));
+    if (!(error instanceof Error && TRAP_NAMES.includes(error.name))) return;
+    // The host page's own errors leave our stack alone. Wait, because its listeners can throw while the program runs.
+    queueMicrotask(() => {
+      if (web.stackPosition() !== idlePosition) stopProgram(String(error));
+    });
   };
   // The command line runs the program without a window.
   globalThis.addEventListener?.("error", ({ error }) => check(error));

@@ -17,6 +17,7 @@ const VISIT_KEY = "raft-playground-visit";
 // A link to the saved moment.
 const LINK_KEY = "raft-playground-link";
 // Present for `RESTORING_MS` after a visit has been restored. If it is left behind, that visit crashes the tab.
+// Its value names a lock that the tab holds for as long as it lives.
 const RESTORING_KEY = "raft-playground-restoring";
 const RESTORING_MS = 5_000;
 // The events with which an action of the reader's can end.
@@ -42,6 +43,27 @@ function write(key, value) {
     // A sandboxed page has no storage, so nothing is saved.
   }
 }
+
+/** Marks the tab as restoring its visit. */
+function markRestoring() {
+  const name = `${RESTORING_KEY}-${Math.random()}`;
+  write(RESTORING_KEY, name);
+  setTimeout(() => write(RESTORING_KEY, null), RESTORING_MS);
+  const left = new Promise((resolve) => addEventListener("pagehide", resolve, { once: true }));
+  // An insecure or sandboxed page has no locks.
+  navigator.locks?.request(name, () => left).catch(() => {});
+}
+
+/** A duplicated tab gets a copy of the storage. If the tab that set the mark is still alive, nothing has crashed. */
+async function dropCopiedMark() {
+  const name = read(RESTORING_KEY);
+  if (!name) return;
+  const locks = await navigator.locks?.query();
+  if (locks?.held?.some((lock) => lock.name === name)) write(RESTORING_KEY, null);
+}
+
+// Ask while the program is loading, because `restoreVisit` cannot wait.
+dropCopiedMark().catch(() => {});
 
 /** @param {Lifecycle} instance */
 export function keepSavingVisit(instance) {
@@ -104,8 +126,7 @@ export function restoreVisit({ playground }, arrivalUrl) {
     stopProgram("The tab crashed while it was restoring its state.");
     return true;
   }
-  write(RESTORING_KEY, "true");
-  setTimeout(() => write(RESTORING_KEY, null), RESTORING_MS);
+  markRestoring();
   // Without an argument, the program restores the visit that it saved last.
   playground?.restoreVisit(olderVisit || undefined);
   return true;
