@@ -228,3 +228,14 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
         AttemptResult::Void(_)
     ));
 }
+
+#[test]
+fn waiting_without_a_move_hints_to_make_one() {
+    let hint = |session: &mut Session| session.scene().example.as_ref().unwrap().hint;
+    for puzzle in library(Lang::En).puzzles() {
+        assert_eq!(hint(&mut open(puzzle.clone())), None, "{}", puzzle.id);
+    }
+    let mut session = open(example("next-in-line"));
+    session.update(Action::SeekTo { us: 350_000 });
+    assert_eq!(hint(&mut session), Some(Hint::TryMore));
+}

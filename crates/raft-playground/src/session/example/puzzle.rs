@@ -68,6 +68,8 @@ pub(crate) struct PuzzleAttempt {
     pub(super) shows_hint: bool,
     /// The puzzle's ID in links.
     id: Rc<str>,
+    /// When the user takes over.
+    start_us: u64,
     /// The cluster time from the puzzle's first caption to its last.
     example_duration_us: u64,
     /// Whether the puzzle includes its author's solution.
@@ -92,6 +94,7 @@ impl PuzzleAttempt {
             goals: Goals::of(task, recording, task.moment())?,
             shows_hint: false,
             id: example.id.clone(),
+            start_us: task.us,
             example_duration_us: last.us.saturating_sub(task.us),
             has_solution: puzzle.has_solution,
             forecast: None,
@@ -209,13 +212,13 @@ impl PuzzleAttempt {
     pub(super) fn hint(&self, playhead: &Playhead) -> Option<Hint> {
         let now = playhead.timeline().moment();
         let forecast = self.valid_forecast(now);
-        if !self.is_under_way() {
+        if !matches!(self.goals.verdict, Verdict::Open { .. }) {
             None
         } else if forecast.is_some_and(Forecast::is_dead_end) {
             Some(Hint::DeadEnd)
         } else if self.has_waited_enough(playhead) && self.solved_at(now).is_none() {
             Some(Hint::TryMore)
-        } else if !playhead.is_playing() {
+        } else if self.is_under_way() && !playhead.is_playing() {
             Some(Hint::Play)
         } else {
             None
@@ -259,13 +262,13 @@ impl PuzzleAttempt {
         }
     }
 
-    /// Whether more time has passed since the last move than the whole solution takes.
+    /// Whether more time has passed since the last move, or else the start, than the whole solution takes.
     fn has_waited_enough(&self, playhead: &Playhead) -> bool {
         let now_us = playhead.now_us();
         let commands = &playhead.timeline().recording().commands;
         let mut move_times_us = commands.iter().map(|(moment, _)| moment.at.0);
         let last_move_us = move_times_us.rfind(|&us| us <= now_us).unwrap_or_default();
-        now_us - last_move_us > self.solution_us() + PATIENCE_US
+        now_us.saturating_sub(last_move_us.max(self.start_us)) > self.solution_us() + PATIENCE_US
     }
 }
 
