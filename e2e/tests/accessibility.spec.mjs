@@ -55,6 +55,7 @@ for (const [theme, lang] of [
       ".details": () => playground.label(2).click(),
       ".guarantees": () => playground.host.locator(".verdict").click(),
       "#settings": () => openMenu("settings"),
+      "#request-form": () => openMenu("request-form"),
       "#main-menu": () => openMenu("main-menu"),
       "#rules": () => playground.fromMenu(text("rules.rules")),
       "#share": () => openMenu("share"),
@@ -166,10 +167,8 @@ for (const lang of ["en", "zh-CN"]) {
       const expectSoundLayout = (tab) =>
         expect.poll(() => playground.host.evaluate(layoutProblems), `${width} x ${height}, ${tab}`).toEqual([]);
 
-      // The first tab hides the logs' tab, so it comes last.
       const tabs = playground.host.getByRole("tab");
-      await tabs.nth(1).click();
-      for (const name of (await tabs.allTextContents()).reverse()) {
+      for (const name of await tabs.allTextContents()) {
         await playground.host.getByRole("tab", { name }).click();
         await expectSoundLayout(name);
       }

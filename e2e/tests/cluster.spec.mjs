@@ -110,3 +110,34 @@ test("all nine properties hold through crashes", async ({ page }) => {
   await expect(verdict).toHaveText(`✓ ${t("properties.all_hold", 9)}`);
   expect((await playground.snapshot()).properties.map(({ holds }) => holds)).toEqual(Array(9).fill(true));
 });
+
+test("each tab of the Cluster menu fits a laptop, and the first one adds a server", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const playground = await Playground.openPaused(page, "index.html?seed=7&zones=2+2+1");
+  await playground.call("seek", 2_000_000);
+  const menu = playground.host.locator("#settings");
+  for (const tab of ["raft", "network", "servers"]) {
+    await playground.openSettings(tab);
+    await expect(menu.getByRole("tabpanel", { name: t(`cluster.${tab}_tab`) })).toBeVisible();
+    expect(await menu.evaluate((menu) => menu.scrollHeight - menu.clientHeight), tab).toBe(0);
+  }
+  await playground.button(t("server.add_none")).click();
+  await expect(playground.shapes()).toHaveCount(6);
+});
+
+test("the stage reports packet loss and random faults, and one click ends each", async ({ page }) => {
+  const playground = await Playground.openPaused(page, "index.html?seed=7&loss=20");
+  const notices = playground.host.locator(".conditions");
+  await expect(notices).toContainText(t("cluster.has_loss", 200_000));
+  await playground.openSettings("network");
+  await playground.host.getByRole("switch", { name: t("cluster.random_faults") }).click();
+  await page.keyboard.press("Escape");
+  await expect(notices).toContainText(t("cluster.guarantees_hold"));
+
+  const picture = playground.host.locator(".picture");
+  const bounds = await picture.boundingBox();
+  await playground.button(t("cluster.stop_random_faults")).click();
+  await playground.button(t("cluster.restore")).click();
+  await expect(notices).toBeHidden();
+  expect(await picture.boundingBox()).toEqual(bounds);
+});

@@ -3,7 +3,7 @@
 import { t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
-/** The names of the controls in view, without the ring's servers and links. Runs in the page. */
+/** The names of the controls in view, without the ring's servers and links or the logs' entries. Runs in the page. */
 function controlsInView({ shadowRoot }) {
   const all = shadowRoot.querySelectorAll(
     "button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]",
@@ -19,7 +19,7 @@ function controlsInView({ shadowRoot }) {
     );
   };
   return [...all]
-    .filter((element) => !element.matches("[data-server], [data-link]") && isInView(element))
+    .filter((element) => !element.matches("[data-server], [data-link], .entry") && isInView(element))
     .map((element) => element.ariaLabel ?? element.textContent);
 }
 
@@ -41,8 +41,8 @@ async function expectFirstWriteCommitted(playground) {
 }
 
 for (const [width, height, controlsMax] of [
-  [1280, 800, 16],
-  [390, 844, 13],
+  [1280, 800, 19],
+  [390, 844, 16],
 ]) {
   test.describe(`at ${width} x ${height}`, () => {
     test.use({ viewport: { width, height } });
@@ -66,6 +66,21 @@ for (const [width, height, controlsMax] of [
   });
 }
 
+test("the tabs and the verdict hold still, and entries open from the first tab", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const playground = await Playground.open(page, "index.html");
+  const tabs = playground.host.getByRole("tab");
+  const names = ["controls.first_steps", "controls.what_happened", "sequence.tab", "rules.rules"].map((id) => t(id));
+  for (const nth of [3, 2, 1, 0]) {
+    await tabs.nth(nth).click();
+    await expect(tabs).toHaveText(names);
+    await expect(playground.host.locator(".verdict")).toBeVisible();
+  }
+  await playground.entry(2, 2).click();
+  await expect(playground.host.locator(".entry-details")).toBeVisible();
+});
+
 test("the completed first steps belong to the current cluster", async ({ page }) => {
   const playground = await Playground.open(page, "index.html");
   const guide = playground.host.locator(".first-steps");
@@ -73,8 +88,8 @@ test("the completed first steps belong to the current cluster", async ({ page })
   await expectFirstWriteCommitted(playground);
 
   await playground.writeButton().click();
-  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 2, 7));
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 2, 8));
   await playground.fromMore(t("controls.new_cluster"));
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 1, 7));
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 1, 8));
 });

@@ -46,6 +46,31 @@ const waitForRedraw = (page) =>
     await new Promise((resolve) => setTimeout(resolve));
   });
 
+/** The indexes of the columns that are wholly in sight, and of those that are cut. Runs in the page. */
+function columnsInSight({ shadowRoot }) {
+  const boxOf = (selector) => shadowRoot.querySelector(`.logs ${selector}`).getBoundingClientRect();
+  const columns = { whole: [], cut: [] };
+  for (const header of shadowRoot.querySelectorAll(".logs th.index")) {
+    const { left, right, width } = header.getBoundingClientRect();
+    const inSight = Math.min(right, boxOf(".filler").left) - Math.max(left, boxOf(".corner").right);
+    if (inSight > 2) columns[inSight > width - 2 ? "whole" : "cut"].push(Number(header.textContent));
+  }
+  return columns;
+}
+
+test("the table shows whole columns and the newest entry at any width @firefox", async ({ page }) => {
+  const playground = await openWithFiveEntries(page);
+  await playground.call("write", "color", "ultramarine");
+  await playground.call("seek", 3_000_000);
+  for (const width of [1366, 1111, 801]) {
+    await page.setViewportSize({ width, height: 650 });
+    await waitForRedraw(page);
+    await expect
+      .poll(() => playground.host.evaluate(columnsInSight), `${width} px`)
+      .toEqual({ whole: expect.arrayContaining([6]), cut: [] });
+  }
+});
+
 test("a log that ends off screen shows its last index", async ({ page }) => {
   const playground = await openWithLongLogs(page, 1_000_000);
   const follower = (await playground.leader()) === 1 ? 2 : 1;
@@ -130,11 +155,11 @@ test("scrolling back a little keeps the position and the state column, and a but
   await expect(button).toBeHidden();
 
   const end = await scrollLeft();
-  for (let nth = 1; nth <= 6; nth++) {
-    await scroller.evaluate((scroller) => scroller.scrollBy({ left: -50, behavior: "instant" }));
-    await waitForRedraw(page);
-    // A precision of -1 allows a difference of up to 5 pixels.
-    expect(end - (await scrollLeft())).toBeCloseTo(50 * nth, -1);
+  const { width } = await lastHeader(playground).boundingBox();
+  for (let nth = 1; nth <= 3; nth++) {
+    await scroller.evaluate((scroller) => scroller.scrollBy({ left: -30, behavior: "instant" }));
+    // The table scrolls on to a whole column. A precision of -1 allows a difference of up to 5 pixels.
+    await expect.poll(scrollLeft).toBeCloseTo(end - width * nth, -1);
   }
 
   // The state column covers the entries, fully visible at the right edge.
@@ -188,16 +213,16 @@ test("on a phone the Logs tab is restored after the details of an entry close", 
   await scrollerOf(playground).evaluate((scroller) => scroller.scrollTo(300, 0));
   await expect(playground.button(t("logs.to_the_end"))).toBeVisible();
   await waitForRedraw(page);
+  await expect.poll(() => playground.host.evaluate(columnsInSight)).toMatchObject({ cut: [] });
   const entry = playground.row(2).locator('[data-index="9"] .entry');
   const before = await entry.boundingBox();
-  const name = await entry.getAttribute("aria-label");
+  const name = await entry.getAttribute("title");
 
   await entry.click();
   await expect(details(playground)).toBeInViewport({ ratio: 0.9 });
   await playground.button(t("controls.close")).click();
   await expect(playground.host.getByRole("tab", { name: t("controls.logs") })).toHaveAttribute("aria-selected", "true");
-  const same = playground.row(2).getByRole("button", { name, exact: true });
-  // A partly covered entry scrolls into view when it gets the focus.
+  const same = playground.row(2).getByTitle(name, { exact: true });
   expect(Math.abs((await same.boundingBox()).x - before.x)).toBeLessThan(10);
 });
 
@@ -251,7 +276,7 @@ test("both sides of a partition accept writes, and divergent entries are highlig
   const entry = playground.entry(oldLeader, 6);
   await expect(entry).toHaveClass(/\buncommitted\b/);
   await expect(entry).toHaveClass(/\bdiffers\b/);
-  await expect(entry).toHaveAttribute("aria-label", containing(t("logs.differs")));
+  await expect(entry).toHaveAttribute("title", containing(t("logs.differs")));
   await expect(playground.row(oldLeader).locator(".pair.differs"), "its state only lags").toHaveCount(0);
 
   const label = await entry.locator("b").innerText();
@@ -330,7 +355,7 @@ test("retained entries that a snapshot covers are marked", async ({ page }) => {
   await playground.call("seek", 2_500_000);
   const entriesInSnapshot = (server) => playground.row(server).locator(".entry-cell.in-snapshot .entry");
   await expect(entriesInSnapshot(leader)).toHaveCount(5);
-  await expect(entriesInSnapshot(leader).first()).toHaveAttribute("aria-label", containing(t("logs.in_snapshot_too")));
+  await expect(entriesInSnapshot(leader).first()).toHaveAttribute("title", containing(t("logs.in_snapshot_too")));
   const follower = (leader % 5) + 1;
   await expect(entriesInSnapshot(follower)).toHaveCount(0);
 });

@@ -4,7 +4,7 @@
 // a value, cut the leader off and go back in time. They appear after the user's first action, such as a write.
 
 import { holdRequests } from "../network.mjs";
-import { t, zh } from "../texts.mjs";
+import { ANY, t, zh } from "../texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
 /** 2^64 - 1. */
@@ -42,7 +42,7 @@ test("a first step clicked too early waits for a leader", async ({ page }) => {
   await expect(step).toContainText(t("first_steps.await_leader"));
 
   await playground.hurry();
-  await expect(step, "the leader has crashed").toContainText(t("first_steps.restart_and_cut_off"));
+  await expect(playground.host.locator(".first-steps")).toContainText(t("first_steps.replaced", ANY, ANY));
 });
 
 test("the instruction and the link to the tutorial are visible on a small phone", async ({ page }) => {
@@ -221,6 +221,7 @@ test("cluster options are stored in the URL and survive a reload", async ({ page
   // Change two options in the settings: the number of servers and the first switch.
   await playground.chooseServers(7);
   await expect(playground.shapes()).toHaveCount(7);
+  await playground.openSettings("raft");
   await playground.host.locator("#settings").getByRole("switch").first().click();
   const optionsIn = (address) => Object.fromEntries(new URL(address).searchParams);
   await expect.poll(() => optionsIn(page.url())).toMatchObject({ nodes: "7" });
@@ -230,7 +231,7 @@ test("cluster options are stored in the URL and survive a reload", async ({ page
   const reloaded = await Playground.openPaused(page, `index.html${new URL(address).search}`);
   await expect(reloaded.shapes()).toHaveCount(7);
 
-  await reloaded.button(t("cluster.settings")).click();
+  await reloaded.openSettings("raft");
   await expect(reloaded.host.locator("#settings").getByRole("switch").first()).toHaveAttribute("aria-checked", "true");
 });
 

@@ -107,7 +107,8 @@ test("a frame of a released height shows the whole playground, also with details
 
 test("a link that has just been cut shows one hint", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  await playground.host.locator('[data-link="1 2"] .link-hit').click({ force: true });
+  const link = await playground.host.locator('[data-link="1 2"] .link-hit').boundingBox();
+  await page.mouse.click(link.x + link.width / 2, link.y + link.height / 2);
   await expect(playground.host.locator(".barrier .link-hint")).toBeVisible();
   await expect(playground.host.locator(".link-hint:visible")).toHaveCount(1);
 });

@@ -206,9 +206,16 @@ export class Playground {
     else await this.fromMenu(name);
   }
 
+  /** Opens the Cluster menu at a tab: "servers", "network" or "raft". */
+  async openSettings(tab) {
+    const menu = this.host.locator("#settings");
+    if (!(await menu.isVisible())) await this.fromHeader(t("cluster.settings"));
+    await menu.getByRole("tab", { name: t(`cluster.${tab}_tab`) }).click();
+  }
+
   /** Starts a cluster of another size, as a reader does. */
   async chooseServers(count) {
-    await this.fromHeader(t("cluster.settings"));
+    await this.openSettings("servers");
     await this.host
       .locator("#settings")
       .getByRole("group", { name: t("cluster.servers") })

@@ -108,7 +108,7 @@ test("P opens the partition menu, choosing closes it, and Escape restores the fo
 
 test("a network slider applies its value once, on release", async ({ page }) => {
   const playground = await Playground.openWithLeader(page);
-  await playground.button(t("cluster.settings")).click();
+  await playground.openSettings("network");
   const lost = playground.host.locator("#settings").getByLabel(t("cluster.loss"));
   await lost.focus();
   await page.keyboard.press("End");

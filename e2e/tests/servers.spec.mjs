@@ -76,7 +76,7 @@ test("server details show the state from figure 2 and the last role change", asy
 
 test("an incompatible option is disabled with an explanation", async ({ page }) => {
   const { playground } = await openWithLeader(page);
-  await playground.button(t("cluster.settings")).click();
+  await playground.openSettings("raft");
   const lease = playground.host.getByRole("switch", { name: startingWith(t("cluster.lease_reads")) });
   await expect(lease).toHaveAttribute("aria-disabled", "true");
   await expect(lease).toContainText(t("cluster.lease_without_check_quorum"));

@@ -82,7 +82,7 @@ test.describe("an example on a phone", () => {
 });
 
 test("with nine servers, the Logs tab gives most of its width to the entries", async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.setViewportSize({ width: 1366, height: 630 });
   const playground = await Playground.openPaused(page, "index.html?seed=7&nodes=9&writes-per-second=20");
   await playground.call("seek", 1_000_000);
   await playground.host.getByRole("tab", { name: t("controls.logs") }).click();

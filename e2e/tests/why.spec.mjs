@@ -139,7 +139,7 @@ test("a followed write ends with its outcome and its entry in every log", async 
     const context = `${nodes} servers at ${width} x ${height}`;
     await expect(details(playground).getByRole("status"), context).toContainText(t("write.safe"));
     await expect(details(playground).getByRole("status"), context).toBeInViewport({ ratio: 0.99 });
-    const hasLogs = await playground.host.locator(".logs").count();
+    const hasLogs = await playground.host.locator(".logs:visible").count();
     const entries = details(playground).locator(".few-entries .committed");
     await expect(entries, context).toHaveCount(hasLogs ? 0 : nodes);
     for (const entry of await entries.all()) await expect(entry, context).toBeInViewport({ ratio: 0.99 });

@@ -87,6 +87,14 @@ pub enum Action {
     /// Reads [`Scene::next_read`](super::Scene::next_read) from the leader, using its lease if leases are on and
     /// ReadIndex otherwise.
     ReadNext,
+    /// Reads a key of the user's choice.
+    Read {
+        key: Rc<str>,
+        /// The server to ask first; `None` for the leader.
+        server: Option<u64>,
+        /// Whether the server answers from its own state, instead of as for [`Action::ReadNext`].
+        is_local: bool,
+    },
     /// Cuts the link between two servers in both directions, or heals it if either direction is already cut.
     ToggleLink {
         a: u64,
@@ -108,7 +116,8 @@ pub enum Action {
     },
     /// Sends a write from the user's client to this server, which may reject it.
     WriteTo {
-        server: u64,
+        /// `None` for the leader.
+        server: Option<u64>,
         key: Rc<str>,
         value: Rc<str>,
     },
@@ -138,6 +147,8 @@ pub enum Action {
     /// Switches an option of the running cluster on or off, unless `raft-core` rejects the resulting settings.
     ToggleSwitch(Switch),
     SwitchAllRulesOn,
+    /// Starts or stops the crashes, partitions, repairs and writes that happen by themselves.
+    ToggleRandomFaults,
     /// Starts a new cluster in which servers take snapshots automatically.
     SetSnapshotEvery {
         /// The number of entries between snapshots; 0 disables automatic snapshots.
@@ -350,6 +361,7 @@ impl Action {
             | Action::WriteAndFollow
             | Action::WriteTo { .. }
             | Action::WriteNextTo { .. }
+            | Action::Read { .. }
             | Action::ReadNext
             | Action::ReadFrom { .. }
             | Action::ToggleLink { .. }
@@ -366,9 +378,11 @@ impl Action {
             | Action::TakeFirstStep(0) => Scope::Cluster,
 
             // The first of the first steps only crashes the leader. The others count as changes to the history.
-            Action::Undo | Action::CycleBranches | Action::SwitchBranch(_) | Action::TakeFirstStep(1..) => {
-                Scope::History
-            }
+            Action::Undo
+            | Action::ToggleRandomFaults
+            | Action::CycleBranches
+            | Action::SwitchBranch(_)
+            | Action::TakeFirstStep(1..) => Scope::History,
 
             Action::OpenExample { .. } | Action::OpenProof(_) | Action::OpenOutage(_) => Scope::Example,
 

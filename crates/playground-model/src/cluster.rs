@@ -2,7 +2,9 @@
 
 use playground_text::{Text, cluster, rules};
 use raft_core::{ElectionStyle, Rule, Settings};
-use raft_sim::Zones;
+use raft_sim::{Command, Zones};
+
+use crate::menu::MenuItem;
 
 /// The choices for the number of writes per second.
 pub const WRITES: [u64; 6] = [0, 1, 5, 10, 50, 100];
@@ -46,16 +48,14 @@ impl Switch {
         }
     }
 
-    /// The option's name, followed by what it does.
-    pub fn about(self) -> Text {
-        let does = match self {
+    pub fn description(self) -> Text {
+        match self {
             Switch::TwoStage => cluster::two_stage_election_does(),
             Switch::PreVote => cluster::pre_vote_does(),
             Switch::CheckQuorum => cluster::check_quorum_does(),
             Switch::LeaseReads => cluster::lease_reads_do(),
             Switch::AnnounceCommit => cluster::announce_commits_does(),
-        };
-        cluster::option(self.name(), does)
+        }
     }
 
     /// What can go wrong when the option is off.
@@ -109,6 +109,26 @@ pub struct ClusterSettings {
     pub off: Vec<Rule>,
     /// Whether entries show only their terms, because the servers started with given logs that name no commands.
     pub shows_only_terms: bool,
+    /// `None` in a trace.
+    pub member_changes: Option<MemberChanges>,
+    pub degradation: Degradation,
+}
+
+/// The ways to grow or shrink the running cluster.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MemberChanges {
+    pub add: MenuItem,
+    /// Each server, with the item that removes it.
+    pub remove: Vec<(u64, MenuItem)>,
+}
+
+/// How the network and the disks are worse than normal. Cut links don't count, because the ring shows them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Degradation {
+    /// For example, "20% packet loss".
+    pub problems: Vec<Text>,
+    /// The commands that end all of the problems.
+    pub repairs: Vec<Command>,
 }
 
 impl Default for ClusterSettings {
@@ -122,6 +142,8 @@ impl Default for ClusterSettings {
             switches: Switch::ALL.map(|switch| (switch, false, None)),
             off: Vec::new(),
             shows_only_terms: false,
+            member_changes: None,
+            degradation: Degradation::default(),
         }
     }
 }

@@ -200,6 +200,8 @@ pub struct Outline {
     pub awaited_steps: Vec<u64>,
     /// What the last `when` before the caption has waited for.
     pub awaited: Awaited,
+    /// Whether a write gets a line for each stage, even if it is not the first one.
+    pub explains_write: bool,
 }
 
 /// In one simulation step, a message arrives, the receiver changes, and it sends messages of its own. A condition is

@@ -1,7 +1,23 @@
 //! The *first steps* are four tasks that the page suggests to a new user, such as crashing the leader. Each step goes
 //! through several stages, which tell the user what to do or wait for next.
 
+use std::rc::Rc;
+
+use playground_text::Text;
+
 use super::exercise::Hint;
+
+/// How far the film of the reader's last step has got.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Told {
+    UnderWay,
+    Over {
+        /// What the step has shown, in one sentence.
+        conclusion: Text,
+        /// The write that its client will send again when playback goes on.
+        retry: Option<Rc<str>>,
+    },
+}
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FirstStep {

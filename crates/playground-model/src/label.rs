@@ -62,6 +62,16 @@ pub fn operation(operation: &Operation) -> Rc<str> {
     }
 }
 
+/// Cuts a label short for a sentence. The lines about a request and its answer have it in full.
+pub fn brief(label: &str) -> Rc<str> {
+    /// Counting bytes allows fewer Chinese characters, which are wider.
+    const BYTES_MAX: usize = 24;
+    match label.char_indices().find(|&(offset, _)| offset >= BYTES_MAX) {
+        Some((end, _)) => format!("{}…", &label[..end]).into(),
+        None => label.into(),
+    }
+}
+
 /// A read's label on the ring, which says how it is read.
 pub fn read(key: &str, mode: ReadMode) -> Text {
     match mode {
@@ -139,7 +149,7 @@ pub fn original<'a>(index: Index, get: impl Fn(Index) -> Option<&'a Entry<kv::Co
 pub fn entry_name(entry: &Entry<kv::Command>) -> Arg {
     match &entry.payload {
         Payload::NoOp => messages::no_op().into(),
-        Payload::Command(command) => write(&command.write).into(),
+        Payload::Command(command) => brief(&write(&command.write)).into(),
         Payload::Configuration(configuration) => messages::members(&configuration_label(configuration)).into(),
     }
 }
@@ -167,6 +177,12 @@ mod tests {
         };
         assert_eq!(&*write(&set(Some("2"))), "x=2→3");
         assert_eq!(&*write(&set(None)), "x=∅→3");
+    }
+
+    #[test]
+    fn only_a_long_label_is_cut_short() {
+        assert_eq!(&*brief("name=Alice"), "name=Alice");
+        assert_eq!(&*brief("x=一二三四五六七八九十"), "x=一二三四五六七八…");
     }
 
     #[test]

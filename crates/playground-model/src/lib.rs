@@ -37,6 +37,7 @@ pub mod practice;
 mod presentation;
 pub mod property;
 pub mod prose;
+pub mod random_faults;
 pub mod rule_off;
 pub mod rules;
 mod scene;

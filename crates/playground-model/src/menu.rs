@@ -1,5 +1,7 @@
 //! A server's menu.
 
+pub mod request_draft;
+
 use playground_text::Text;
 use raft_sim::Command;
 

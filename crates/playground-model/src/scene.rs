@@ -14,10 +14,11 @@ use super::cluster::ClusterSettings;
 use super::details::Details;
 use super::example::{OpenExample, Stop};
 use super::exercise::{Hint, Subject};
-use super::first_steps::FirstStep;
+use super::first_steps::{FirstStep, Told};
 use super::menu::ServerMenu;
 use super::network::Setting;
 use super::practice::{AttemptResult, Practice, Prediction};
+use super::random_faults::FaultCounts;
 use super::sequence::Sequence;
 use super::situation::Situation;
 use super::table::StepBack;
@@ -84,6 +85,10 @@ pub struct Scene {
     /// The four steps are: commit a write; crash a leader; cut a leader off from the majority and write to both sides;
     /// go back in time and change something.
     pub first_steps: [FirstStep; 4],
+    /// What the reader's last step has led to.
+    pub told: Option<Told>,
+    /// `None` while random faults are off.
+    pub random_faults: Option<FaultCounts>,
     pub example: Option<OpenExample>,
     /// The reader's progress on the current exercise, if any.
     pub practice: Option<Rc<Practice>>,

@@ -57,6 +57,8 @@ pub enum Errand {
     Read {
         key: Rc<str>,
         is_answered: bool,
+        /// Set from the answer until the user's next command.
+        surprise: Option<Surprise>,
     },
     Snapshot {
         server: u64,
@@ -65,6 +67,15 @@ pub enum Errand {
         keeps_entries: bool,
     },
     MemberChange,
+}
+
+/// Why a read did not return the latest value.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Surprise {
+    /// A local read returned a value that had already been replaced.
+    Stale,
+    /// The client `reader` began its read before this write, such as `y=2`, was confirmed.
+    Overlapped { reader: u64, write: Rc<str> },
 }
 
 /// What a leader is busy with besides writes.
@@ -177,6 +188,17 @@ impl Situation {
     /// The newest leader, if it can commit.
     pub fn sound_leader(&self) -> Option<&Leader> {
         self.leaders.first().filter(|leader| leader.standing == Standing::Sound)
+    }
+
+    /// The write that this client's read has just missed because the two overlapped.
+    pub fn write_missed_by(&self, client: u64) -> Option<&str> {
+        match &self.errand {
+            Some(Errand::Read {
+                surprise: Some(Surprise::Overlapped { reader, write }),
+                ..
+            }) if *reader == client => Some(write),
+            _ => None,
+        }
     }
 
     pub fn cut_off_leader(&self) -> Option<&Leader> {

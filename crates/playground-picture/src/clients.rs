@@ -61,14 +61,14 @@ impl Picture {
     pub(super) fn draw_clients(&self, scene: &Scene, marks: &mut Vec<Mark>) {
         for client in &scene.activity.clients {
             if let Some(place) = self.ring.client(client.id) {
-                self.draw_client(client, place, marks);
+                self.draw_client(client, scene.situation.write_missed_by(client.id), place, marks);
             }
         }
     }
 
     /// Draws a box with the client's name and, if there is room, its status. The box of one of the user's own clients
     /// is dashed while it waits for an answer.
-    fn draw_client(&self, client: &ClientView, place: Rect, marks: &mut Vec<Mark>) {
+    fn draw_client(&self, client: &ClientView, missed_write: Option<&str>, place: Rect, marks: &mut Vec<Mark>) {
         let is_waiting = client.call.is_some() && client.is_own;
         let dash = if is_waiting { Dash::Dashed } else { Dash::Solid };
         let pen = Pen::new(if client.is_own { INK } else { MUTED }, OUTLINE_WIDTH).with(dash);
@@ -76,7 +76,7 @@ impl Picture {
 
         let font = self.ring.metrics().note;
         let width_max = place.width - PADDING;
-        let name = self.client_name(client, width_max + NAME_OVERHANG);
+        let name = self.client_name(client, missed_write, width_max + NAME_OVERHANG);
         let has_two_lines = place.height > TWO_LINES_EMS * font.size();
         if has_two_lines && let Some((wordings, color)) = self.status_wordings(client) {
             let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
@@ -89,11 +89,15 @@ impl Picture {
     }
 
     /// A box's first line. If nothing longer fits, it is just `C1`.
-    fn client_name(&self, client: &ClientView, width_max: f64) -> Glyph {
+    fn client_name(&self, client: &ClientView, missed_write: Option<&str>, width_max: f64) -> Glyph {
         // The second line is for the last answer, so a newer request is mentioned in the first.
         let status_shows_reply = client.shown_answer().is_some() || client.refused_by.is_some();
-        let names = match &client.call {
-            Some(call) if status_shows_reply && client.is_own => vec![
+        let names = match (&client.call, missed_write) {
+            (None, Some(write)) => vec![
+                words::client_overlapped(client.id, write),
+                words::client_concurrent(client.id),
+            ],
+            (Some(call), _) if status_shows_reply && client.is_own => vec![
                 words::client_waits_for(client.id, &call.label),
                 words::client_waits(client.id),
             ],

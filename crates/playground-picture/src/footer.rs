@@ -43,6 +43,14 @@ pub(super) fn shows_voters(scene: &Scene, layers: Layers) -> bool {
 }
 
 impl Picture {
+    /// The pixels from the top of the key to the picture's lower edge, if there is a key. The smallest pictures
+    /// need that place for their tallies.
+    pub fn key_height_px(&self) -> Option<f64> {
+        let key = key_area(&self.ring);
+        (key.height > 0.0 && self.ring.detail > Detail::Mini)
+            .then(|| (self.ring.frame.bottom() - key.top) * self.ring.scale)
+    }
+
     pub(super) fn draw_footer(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
         let Some(footer) = self.ring.footer else { return };
         let warning = self.warning_glyph(scene, footer.width);

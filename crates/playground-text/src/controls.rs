@@ -104,4 +104,21 @@ crate::texts! {
     new_cluster = "New cluster", "新建集群";
     new_cluster_hint = "with a different random seed", "使用另一个随机种子";
     seed(seed) = "Seed {seed}", "随机种子 {seed}";
+
+    // The form beside Write.
+    own_request = "Choose what to write or read", "自定义读写";
+    key = "Key", "键";
+    value = "Value", "值";
+    send_to = "Send to", "发送给";
+    the_leader(leader) = "the leader, {leader:name}", "当前 Leader（{leader:name}）";
+    any_server = "any server (no leader now)", "任一节点（暂无 Leader）";
+    server_with_role(server, role: crate::Text) = "{server:name} ({role})", "{server:name}（{role}）";
+    old_leader = "old leader", "旧 Leader";
+    send_write = "Write", "写入";
+    read_locally(key: &str) = "Read its local {key}", "本地读取 {key}";
+    read_hint = "Only a leader answers, once it is sure that it still leads", "只由 Leader 响应，且须确认自己仍是 Leader";
+    key_rule(max) = "A key needs 1 to {max} characters, without =, tabs or double quotes.",
+        "键须为 1 到 {max} 个字符，不能含等号、制表符或双引号。";
+    value_rule(max) = "A value needs 1 to {max} characters, without tabs or double quotes.",
+        "值须为 1 到 {max} 个字符，不能含制表符或双引号。";
 }

@@ -7,10 +7,11 @@ crate::texts! {
     new_to_raft = "New to Raft? ", "第一次接触 Raft？";
     // The one thing to do at first.
     invitation(leader) = "Click the leader, {leader:name}, to crash it.", "点击 Leader {leader:name}，让它宕机。";
+    invitation_to_tap(leader) = "Tap the leader, {leader:name}, to crash it.", "轻点 Leader {leader:name}，让它宕机。";
     invitation_without_leader = "Wait for a leader, then crash it.", "等选出 Leader，再让它宕机。";
     invitation_while_paused = "Press Play, and the servers will elect a leader.", "点“播放”，节点就会选出 Leader。";
-    write = "Write a value and watch it get committed", "写入一个值，看它如何提交";
-    crash_leader = "Click the leader to crash it", "点击 Leader，让它宕机";
+    write = "Write a value and watch it commit", "写入一个值，看它如何提交";
+    crash_leader = "Crash the leader", "让 Leader 宕机";
     cut_off_leader = "Cut the leader off from the majority", "把 Leader 与多数节点隔开";
     go_back = "Go back in time, or drag the timeline", "回到过去，也可以拖动时间轴";
     done = "done", "已完成";
@@ -22,16 +23,45 @@ crate::texts! {
     tutorial_address = "learn.html", "learn.zh.html";
     // What to do next in a step. Each must fit on one line on a phone, so that the steps do not shift.
     restart_and_cut_off = "Restart all servers, then cut off the leader", "重启宕机的节点，再隔离 Leader";
-    restart_one = "Click a crashed server to restart it", "点击宕机的节点，让它重启";
+    restart_one = "Restart a crashed server", "重启一个宕机的节点";
     await_leader = "Wait for a leader", "等节点选出 Leader";
     await_second_leader = "Wait for a second leader", "等另一侧选出新的 Leader";
     write_to_both(new, old) = "Write to both leaders, {new:name} and {old:name}", "向两个 Leader {new:name} 和 {old:name} 各写入一个值";
     write_to(other) = "Now write to the other leader, {other:name}, too", "再向另一个 Leader {other:name} 写入一个值";
     await_commit = "Watch which write gets committed", "看看哪一个写入会被提交";
     heal = "Now heal the network", "现在恢复网络";
-    crash_in_past(server) = "Now change the past: try crashing {server:name}", "这里是过去。做点改变：让 {server:name} 宕机";
+    retry(write: &str) = "Let the client try {write} again", "让客户端重试 {write}";
+    crash_in_past(server) = "Now change the past: crash {server:name}", "这里是过去。做点改变：让 {server:name} 宕机";
     heal_in_past = "Now change the past: heal the network", "这里是过去。做点改变：恢复网络";
     restart_in_past = "Change the past: restart the crashed servers", "这里是过去。做点改变：重启宕机的节点";
+    // What a step has shown.
+    replaced(old, new) = "The cluster survived {old:name}’s crash, because a majority was left to elect {new:name}.",
+        "{old:name} 宕机也不要紧：剩下的节点仍然过半，选出了 {new:name}。";
+    committed(write: &str) = "{write} is committed, because a majority has stored it.", "过半节点存下了 {write}，它就提交了。";
+    committed_without(write: &str, down: Vec<crate::Text>) = "{write} is committed even with {down} down, because a majority is enough.",
+        "{down} 宕机了，{write} 照样提交：过半节点存下就够了。";
+    two_leaders(new, old) = "Now there are two leaders: the majority elected {new:name}, and {old:name} hasn’t heard.",
+        "现在有两个 Leader：多数派选出了 {new:name}，{old:name} 还不知情。";
+    new_commits(new, write: &str) = "{new:name} committed {write}, because its side has a majority.",
+        "{new:name} 这一侧的节点过半，所以 {write} 提交了。";
+    old_is_stuck(old, write: &str, reached, voters) = "{old:name} accepted {write}, but can’t commit it with {reached} of {voters} servers.",
+        "{old:name} 收下了 {write}，却无法提交：{voters} 个节点中只有 {reached} 个存下。";
+    only_new_commits(new, committed: &str, old, stuck: &str) =
+        "Only a majority can commit: {new:name} committed {committed}, but {stuck} is stuck at {old:name}.",
+        "只有多数派能提交：{new:name} 提交了 {committed}，{stuck} 却卡在 {old:name}。";
+    survived_and_lost(old, lost: &str, kept: &str) =
+        "{old:name} stepped down: its uncommitted {lost} was overwritten, and the committed {kept} survived.",
+        "{old:name} 退位了：未提交的 {lost} 被覆盖，已提交的 {kept} 保留了下来。";
+    lost(old, lost: &str) = "{old:name} stepped down, and its uncommitted {lost} was overwritten.",
+        "{old:name} 退位了，它未提交的 {lost} 被覆盖。";
+    stepped_down(old, new) = "{old:name} saw a higher term and stepped down, so its log now follows {new:name}’s.",
+        "{old:name} 遇到更高的任期就退位了，日志以 {new:name} 的为准。";
+    retried(write: &str, leader) = "{write} was never confirmed, so its client retried, and {leader:name} committed it as a new entry.",
+        "{write} 一直没得到确认，客户端便重试，{leader:name} 把它作为新条目提交了。";
+    gone_back(branch) = "You have gone back in time, and what came later is still there, on branch {branch}.",
+        "你回到了过去；之后发生的事都还在，保存在分支 {branch}。";
+    branched(new, old) = "You changed the past, so this is branch {new}; the earlier history is kept as branch {old}.",
+        "你改变了过去，现在是分支 {new}；原来的历史保留在分支 {old}。";
     all_done = "That’s Raft: elections and a log, both decided by majority. Next, open Menu › Rules and choose “Show me what breaks”.",
         "这就是 Raft：选举、日志复制，两者都要过半数。接下来，打开“菜单 › 规则”，关掉一条，看看会出什么问题。";
 }

@@ -131,6 +131,8 @@ crate::texts! {
     waiting = "waiting", "等待中";
     client_waits_for(client, request: &str) = "C{client} awaits {request}", "C{client} 等待 {request}";
     client_waits(client) = "C{client} waits", "C{client} 等待中";
+    client_overlapped(client, write: &str) = "C{client} overlapped {write}", "C{client} 与 {write} 并发";
+    client_concurrent(client) = "C{client} overlapped", "C{client} 并发读";
     refused_by(server) = "refused by {server:name}", "被 {server:name} 拒绝";
     stale(answer: &str) = "{answer} (stale)", "{answer}，旧值";
     wrong(answer: &str) = "{answer} (wrong)", "{answer}，有误";

@@ -19,7 +19,7 @@ crate::texts! {
         "“{given}”不是 {option} 的有效设置：应为 on 或 off。";
     bad_time(given: &str, option: crate::Text) = "“{given}” is not a valid value for “{option}”: use a number of milliseconds up to 1000.",
         "“{given}”不是“{option}”的有效值：应为不超过 1000 的毫秒数。";
-    bad_share(given: &str, option: crate::Text) = "“{given}” is not a valid percentage of messages that are {option}: use a number up to 100.",
+    bad_share(given: &str, option: crate::Text) = "“{given}” is not a valid percentage for “{option}”: use a number up to 100.",
         "“{given}”不是“{option}”的有效比例：应为 0 到 100 之间的百分数。";
     bad_rule(given: &str) = "There is no rule named “{given}”: use names such as one-vote-per-term, separated by commas.",
         "没有“{given}”这条规则：应为 one-vote-per-term 这样的名称，用逗号隔开。";

@@ -6,6 +6,7 @@ crate::texts! {
     /// The one-line summary.
     all_hold(count) = "{count} guarantees hold", "{count} 条保证都成立";
     is_violated(name: crate::Text) = "Violated: {name}", "已违反：{name}";
+    violated = "Violated", "已违反";
     holds = "has held so far", "至今成立";
     violated_at(us) = "violated at {us:s} s", "在第 {us:s} 秒违反";
     seen_here = "Seen in this history", "本段历史中出现过";

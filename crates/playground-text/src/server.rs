@@ -57,7 +57,7 @@ crate::texts! {
     only_voter = "It is the only voter", "它是唯一的投票成员";
     cluster_is_full = "The cluster is at its maximum size", "节点数已达上限";
     nothing_to_compact = "Nothing has been applied since the last snapshot", "上次快照之后没有应用新的条目";
-    no_leases = "Lease reads are off (see Cluster)", "未开启租约读（见“集群”）";
+    no_leases = "Lease reads are off (see Cluster › Raft)", "未开启租约读（见“集群 › Raft”）";
     no_other_server = "There is no other server", "没有其他节点";
 
     // What a server keeps, as in figure 2 of the paper.

@@ -3,13 +3,13 @@
 crate::texts! {
     zones;
 
-    zones = "zones", "机房（可用区）";
+    zones = "Zones", "机房（可用区）";
     none = "none", "无";
     zone(name: &str) = "Zone {name}", "机房 {name}";
-    layout = "servers per zone", "各机房的节点数";
+    layout = "Servers per zone", "各机房的节点数";
     layout_hint = "One site: 5. With names and learners (L): east:3 + west:1/1L", "单机房写 5；可带名称和 Learner（L）：北京:3 + 上海:1/1L";
-    round_trips = "round trips in ms", "往返时间（ms）";
-    election_timeout = "election timeout in ms", "选举超时（ms）";
+    round_trips = "Round trips (ms)", "往返时间（ms）";
+    election_timeout = "Election timeout (ms)", "选举超时（ms）";
 
     // The buttons below the ring.
     crash = "Crash", "宕机";

@@ -151,6 +151,8 @@ impl SceneBuilder {
             marked: view.marked,
             undo: view.undo.clone(),
             first_steps: view.first_steps,
+            told: view.told.clone(),
+            random_faults: view.random_faults,
             example: view.example.clone(),
             practice: view.practice.clone(),
             menu: shared_rc(last.menu.as_ref(), menu),

@@ -7,6 +7,8 @@ use playground_text::{Text, cluster};
 use raft_core::SettingsError;
 use raft_sim::{Command, Config, World};
 
+use crate::degradation::degradation;
+use crate::menu::member_changes;
 use crate::queries::disabled_rules;
 
 /// Explains why the settings are invalid.
@@ -50,5 +52,7 @@ pub fn cluster_settings(world: &World) -> ClusterSettings {
         }),
         off: disabled_rules(world.rules()).collect(),
         shows_only_terms: super::queries::shows_only_terms(world),
+        member_changes: Some(member_changes(world)),
+        degradation: degradation(world),
     }
 }

@@ -13,6 +13,7 @@ mod changes;
 mod clients;
 pub mod cluster;
 mod copies;
+mod degradation;
 mod details;
 mod differences;
 mod draw_scheduler;

@@ -5,12 +5,14 @@
 //! disabled, and shows the first obstacle that applies.
 
 use playground_model::Action;
+use playground_model::cluster::MemberChanges;
 use playground_model::menu::Obstacle;
 use playground_model::menu::{MenuItem, MenuRow, ServerMenu};
 use playground_text::server as words;
-use raft_core::{Change, Configuration, Node, NodeId, ReadMode};
+use raft_core::{Change, Configuration, Node, NodeId, Payload, ReadMode};
 use raft_sim::{Command, Config, DiskConfig, World};
 
+use crate::majorities::current_members;
 use crate::queries::{is_isolated, leader_node, other_servers};
 
 /// The drift of a slow clock: half speed.
@@ -101,11 +103,22 @@ fn transfer_item(world: &World, to: NodeId, members: &Configuration) -> MenuItem
     ])
 }
 
+/// The membership changes that the Cluster menu offers.
+pub fn member_changes(world: &World) -> MemberChanges {
+    let members = match leader_node(world) {
+        Some(leader) => leader.configuration().clone(),
+        None => current_members(world),
+    };
+    let ids = world.servers().iter().map(raft_sim::Server::id);
+    MemberChanges {
+        add: add_item(world, &members),
+        remove: ids.map(|id| (id.0, remove_item(world, id, &members))).collect(),
+    }
+}
+
 fn membership_rows(world: &World, id: NodeId, members: &Configuration) -> Vec<MenuRow> {
-    let no_leader: Obstacle = (world.leader().is_none(), words::no_leader);
-    let in_progress: Obstacle = (members.is_joint(), words::change_in_progress);
-    let only_voter: Obstacle = (members.is_voter(id) && members.voters().len() == 1, words::only_voter);
-    let not_a_member: Obstacle = (!members.contains(id), words::not_a_member);
+    let [no_leader, in_progress] = change_obstacles(world, members);
+    let only_voter = only_voter(id, members);
     let item = |name, change| MenuItem::of(name, Command::ChangeMembers { change });
 
     let make_voter = item(words::make_voter(), Change::AddVoter(id)).unless([no_leader, in_progress]);
@@ -118,15 +131,47 @@ fn membership_rows(world: &World, id: NodeId, members: &Configuration) -> Vec<Me
         vec![first_of_group(make_voter), row(make_learner)]
     };
 
-    let remove = item(words::remove(), Change::Remove(id)).unless([no_leader, in_progress, not_a_member, only_voter]);
-    let next = world.servers().len() as u64 + 1;
-    let add = if next > Config::SERVERS_MAX {
-        item(words::add_none(), Change::AddVoter(NodeId(next))).unless([(true, words::cluster_is_full)])
-    } else {
-        item(words::add(next), Change::AddVoter(NodeId(next))).unless([no_leader, in_progress])
-    };
-    rows.extend([row(remove), row(add)]);
+    rows.extend([row(remove_item(world, id, members)), row(add_item(world, members))]);
     rows
+}
+
+/// Adds a new server. If the ring is full, it brings back a server that was removed.
+fn add_item(world: &World, members: &Configuration) -> MenuItem {
+    let item = |name, id| {
+        let change = Change::AddVoter(NodeId(id));
+        MenuItem::of(name, Command::ChangeMembers { change })
+    };
+    let next = world.servers().len() as u64 + 1;
+    let removed = (1..next).filter(|&id| !members.contains(NodeId(id)));
+    let [no_leader, in_progress] = change_obstacles(world, members);
+    match (next..=Config::SERVERS_MAX).chain(removed).next() {
+        Some(id) => item(words::add(id), id).unless([no_leader, in_progress]),
+        None => item(words::add_none(), next).unless([no_leader, in_progress, (true, words::cluster_is_full)]),
+    }
+}
+
+fn remove_item(world: &World, id: NodeId, members: &Configuration) -> MenuItem {
+    let [no_leader, in_progress] = change_obstacles(world, members);
+    let not_a_member: Obstacle = (!members.contains(id), words::not_a_member);
+    let change = Change::Remove(id);
+    let item = MenuItem::of(words::remove(), Command::ChangeMembers { change });
+    item.unless([no_leader, in_progress, not_a_member, only_voter(id, members)])
+}
+
+/// What can prevent any membership change.
+fn change_obstacles(world: &World, members: &Configuration) -> [Obstacle; 2] {
+    let is_uncommitted = leader_node(world).is_some_and(|leader| {
+        let mut uncommitted = leader.log().iter_from(leader.commit_index().next());
+        uncommitted.any(|(_, entry)| matches!(entry.payload, Payload::Configuration(_)))
+    });
+    [
+        (world.leader().is_none(), words::no_leader),
+        (members.is_joint() || is_uncommitted, words::change_in_progress),
+    ]
+}
+
+fn only_voter(id: NodeId, members: &Configuration) -> Obstacle {
+    (members.is_voter(id) && members.voters().len() == 1, words::only_voter)
 }
 
 fn read_row(world: &World, id: NodeId) -> MenuRow {

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use playground_model::branches::Branches;
 use playground_model::example::OpenExample;
-use playground_model::first_steps::FirstStep;
+use playground_model::first_steps::{FirstStep, Told};
 use playground_model::practice::Practice;
+use playground_model::random_faults::FaultCounts;
 use playground_model::sequence::Sequence;
 use playground_model::situation::Situation;
 use playground_model::{Lines, Selection, Staging, Subtitle};
@@ -34,6 +35,8 @@ pub struct SessionView {
     pub undo: Option<Text>,
     /// The checklist for new visitors.
     pub first_steps: [FirstStep; 4],
+    pub told: Option<Told>,
+    pub random_faults: Option<FaultCounts>,
     pub example: Option<OpenExample>,
     /// The user's progress on the current exercise.
     pub practice: Option<Rc<Practice>>,

@@ -7,6 +7,7 @@
 //! is a request by the user other than a write. The *cursor* is the moment of the timeline that the page shows.
 
 mod leaders;
+mod reads;
 mod writes;
 
 use std::cmp::Reverse;
@@ -141,7 +142,7 @@ fn is_being_read(timeline: &Timeline, key: &str) -> bool {
 /// The latest request before the cursor, if it is the user's read, a snapshot or a membership change.
 fn latest_errand(timeline: &Timeline) -> Option<Errand> {
     let world = timeline.world();
-    let (_, command) = past_commands(timeline)
+    let (moment, command) = past_commands(timeline)
         .iter()
         .rfind(|(_, command)| is_request(command))?;
     match command {
@@ -150,8 +151,9 @@ fn latest_errand(timeline: &Timeline) -> Option<Errand> {
             operation: read @ Operation::Read { .. },
             ..
         } if timeline.is_own(*client) => Some(Errand::Read {
-            key: label::operation(read),
+            key: label::brief(read.key()),
             is_answered: world.client(*client)?.call().is_none() && !is_being_read(timeline, read.key()),
+            surprise: reads::surprise(timeline, *client, *moment),
         }),
         Command::TakeSnapshot { server } => snapshot_errand(world, *server),
         Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => Some(Errand::MemberChange),

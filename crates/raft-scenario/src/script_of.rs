@@ -21,6 +21,7 @@ use crate::refusal::refusal_failure;
 use crate::setting::reserve_line;
 use crate::spelling::in_ascii;
 use quoting::is_line_break;
+pub use quoting::is_quotable;
 use wordings::wordings;
 
 /// The seed of a scenario without a `seed:` line.

@@ -31,17 +31,20 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.speedUp();
   await expect(guide).toContainText(t("headline.in_every_log", "x=1", ANY));
   const firstLeader = await visitor.leader();
-  await expect(guide).toContainText(t("first_steps.invitation", firstLeader));
+  await expect(guide).toContainText(
+    anyOf(t("first_steps.invitation", firstLeader), t("first_steps.invitation_to_tap", firstLeader)),
+  );
   await expect(step, "the steps wait for the first action").toHaveCount(0);
   await stop("the invitation");
 
   await visitor.button(t("controls.pause")).click();
   await visitor.shape(firstLeader).click();
-  await expect(step).toContainText(t("first_steps.await_leader"));
+  await expect(step).toHaveText(t("examples.next"));
   await stop("a crashed leader");
 
   await visitor.button(t("controls.play")).click();
   await expect(step, "x=1 is not the visitor’s write").toContainText(t("first_steps.write"));
+  await expect(guide).toContainText(t("first_steps.replaced", firstLeader, ANY));
 
   await step.click();
   await expect(step).toContainText(t("first_steps.restart_and_cut_off"));
@@ -64,20 +67,19 @@ async function takeFirstSteps(visitor, stop) {
 
   await step.click();
   await expect(visitor.host.locator(".link.cut")).toHaveCount(0);
-  await expect(guide).toContainText(t("headline.in_every_log", ANY, ANY));
-  await expect(guide).toContainText(t("headline.committed_on_retry", secondLeader, ANY));
+  await expect(guide).toContainText(t("first_steps.survived_and_lost", secondLeader, "x=4", "z=3"));
   await stop("a healed network");
 
   await step.click();
-  await expect(step).toContainText(
-    anyOf(t("first_steps.crash_in_past", ANY), t("first_steps.heal_in_past"), t("first_steps.restart_in_past")),
-  );
+  await expect(guide).toContainText(t("first_steps.retried", "x=4", thirdLeader));
+
+  await step.click();
+  await expect(guide).toContainText(t("first_steps.gone_back", 1));
+  await expect(step).toContainText(t("first_steps.crash_in_past", secondLeader));
   await stop("the past");
 
   await visitor.writeButton().click();
-  await expect(visitor.button(t("controls.pause"))).toBeVisible();
-  // If the rewind has landed in the partition, that step asks to heal it.
-  await visitor.call("heal");
+  await expect(guide).toContainText(t("first_steps.branched", 2, 1));
   await expect(guide.locator(".then")).toBeVisible();
   await stop("all first steps done");
 }

@@ -79,7 +79,7 @@ journey("three puzzles in a row", async ({ page, stop, stranger }) => {
   await expect(friend.guide).toContainText(t("practice.link_does_not_count", t("practice.other_start")));
 
   await student.button(t("examples.examples")).click();
-  await student.host.getByText(t("practice.solved_of", 3, 16)).click();
+  await expect(student.host.getByText(t("practice.solved_of", 3, 16))).toBeVisible();
   await stop("the list of puzzles");
   await student.button(t("practice.forget")).click();
   await expect(student.host.getByText(t("practice.solved_of", 0, 16))).toBeVisible();

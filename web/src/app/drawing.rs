@@ -183,10 +183,10 @@ impl App {
             .watch(self.appearance.watched_layers(&scene), self.ui.locale);
         // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
-        self.player().show_first_steps(tab == Tab::Start);
+        let has_toggled_guide = self.player().show_first_steps(tab == Tab::Start);
         let shows_sequence = self.appearance.shows_sequence(tab);
         let has_toggled_sequence = self.player().show_sequence(shows_sequence);
-        if has_toggled_sequence || has_other_lines {
+        if has_toggled_guide || has_toggled_sequence || has_other_lines {
             scene = self.next_scene(Pace::Whole);
         }
 
@@ -299,7 +299,7 @@ impl App {
                 root.client_width();
                 Msg::LogsRendered(Rc::clone(&scene))
             }));
-        } else {
+        } else if pace != Pace::Seeking {
             self.after_logs_render(&scene);
         }
     }

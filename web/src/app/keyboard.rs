@@ -20,7 +20,8 @@ use crate::ring::links;
 use crate::ui::{Intent, dom, popover};
 
 /// The elements inside which no key is a shortcut.
-const TAKES_ALL_KEYS: &str = "dialog, input[type=search], textarea, .editor, :is(.hand-in, .zone-editor) input";
+const TAKES_ALL_KEYS: &str =
+    "dialog, input[type=search], textarea, .editor, .request-form, :is(.hand-in, .zone-editor) input";
 
 /// Handles a key, and stops the event if the key has a meaning, so that the surrounding page does not handle it too.
 /// `by_tab` is whether the element was focused with Tab; if so, Space presses it instead of playing or pausing.

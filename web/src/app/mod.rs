@@ -314,6 +314,14 @@ impl App {
         self.player().update(action);
     }
 
+    pub(crate) fn act_for_script(&self, action: Action) {
+        let changes_cluster = action.changes_cluster();
+        self.act(action);
+        if changes_cluster {
+            self.session.borrow_mut().forget_episode();
+        }
+    }
+
     /// Whether requested content is still being loaded or replayed.
     fn is_opening(&self) -> bool {
         self.job.is_running() || self.examples.has_pending()

@@ -4,7 +4,7 @@
 //! unless the reader has paused on purpose.
 
 use raft_playground::model::example::OpenExample;
-use raft_playground::model::{PartSet, Scene};
+use raft_playground::model::{PartSet, Scene, Selection};
 use raft_playground::session::Action;
 
 use super::App;
@@ -16,6 +16,8 @@ pub(super) struct Reader {
     pub(super) has_acted: bool,
     /// Whether the reader, rather than the author or a caption, has stopped time.
     has_paused: bool,
+    /// Whether the reader is going through the messages in flight, which counts as a pause until the details close.
+    is_browsing: bool,
 }
 
 impl Reader {
@@ -25,14 +27,12 @@ impl Reader {
             has_acted: self.has_acted || action.is_intervention(),
             has_paused: match action {
                 Action::TogglePlay => scene.playing,
-                Action::StepForward
-                | Action::StepBack
-                | Action::NextMessage { .. }
-                | Action::NextStage
-                | Action::WriteAndFollow => true,
+                Action::StepForward | Action::StepBack | Action::NextStage | Action::WriteAndFollow => true,
                 Action::NextStop | Action::NextLine | Action::ReplayToStop | Action::TakeFirstStep(_) => false,
                 _ => self.has_paused && !scene.playing,
             },
+            is_browsing: matches!(action, Action::NextMessage { .. })
+                || (self.is_browsing && !scene.playing && scene.selection != Selection::Nothing),
         }
     }
 }
@@ -42,7 +42,8 @@ impl App {
     pub(super) fn note_action(&self, action: &Action) -> bool {
         let scene = &self.drawing.scene;
         self.reader.update(|reader| reader.after(action, scene));
-        if !action.is_intervention() || self.reader.get().has_paused {
+        let reader = self.reader.get();
+        if !action.is_intervention() || reader.has_paused || reader.is_browsing {
             return false;
         }
 

@@ -267,7 +267,7 @@ impl Playground {
     /// Applies an action immediately, so that a snapshot taken next includes it; the page is rendered later.
     fn act(&self, action: Action) {
         let is_seek = matches!(action, Action::SeekTo { .. });
-        self.with_app(|app| app.act(action));
+        self.with_app(|app| app.act_for_script(action));
         self.send(if is_seek { Msg::TimeMoved } else { Msg::Refresh });
     }
 

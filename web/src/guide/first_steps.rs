@@ -1,24 +1,27 @@
 //! The first steps for new visitors: what Raft is for, what the cluster is doing, and an invitation to crash the
 //! leader. Once the visitor has done something, the invitation gives way to four things to try, one at a time. A
-//! step counts however it was done, and clicking a step performs it. The tour and the puzzles follow.
+//! step counts however it was done, and clicking a step performs it. What follows is told line by line, up to a
+//! conclusion. The tour and the puzzles come last.
 
 use playground_text::{Text, examples, first_steps as words, practice};
 use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
 use raft_playground::model::exercise::Hint;
-use raft_playground::model::first_steps::{FirstStep, Intervention, Stage};
+use raft_playground::model::first_steps::{FirstStep, Intervention, Stage, Told};
 use raft_playground::model::situation::Shortage;
-use raft_playground::model::{Layers, Scene};
+use raft_playground::model::{Layers, Lines, Scene};
 use raft_playground::session::Action;
 use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
 use crate::menus::{help, main_menu};
-use crate::ui::{Intent, Ui};
+use crate::ui::{Intent, Ui, dom};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
     /// What the cluster is doing at the moment.
     headline: Headline,
+    told: Option<Told>,
+    lines: Option<Lines>,
     is_any_server_down: bool,
     /// A crashed server, if too few are running for a majority.
     needed_server: Option<u64>,
@@ -43,7 +46,7 @@ const REWIND_STEP: usize = 3;
 /// The order of the steps. The invitation refers to the first one.
 const ORDER: [usize; STEPS] = [CRASH_STEP, WRITE_STEP, PARTITION_STEP, REWIND_STEP];
 /// How many instructions each step has, by its index.
-const INSTRUCTIONS: [u64; STEPS] = [1, 1, 3, 2];
+const INSTRUCTIONS: [u64; STEPS] = [1, 1, 4, 2];
 
 impl Props {
     pub(crate) fn new(scene: &Scene, tour_step: usize, ui: Ui) -> Props {
@@ -53,6 +56,8 @@ impl Props {
         );
         Props {
             headline: headline(scene, Layers::DEFAULT),
+            told: scene.told.clone(),
+            lines: scene.told.as_ref().and(scene.lines.clone()),
             needed_server: scene.situation.down.first().copied().filter(|_| are_too_few_running),
             is_any_server_down: !scene.situation.down.is_empty(),
             steps: scene.first_steps,
@@ -65,12 +70,6 @@ impl Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let Headline { main, detail } = &props.headline;
-    let detail = if detail.is_none() && props.steps.iter().all(|step| step.is_done) {
-        Some(words::all_done())
-    } else {
-        detail.clone()
-    };
     let tour_step = props.tour_step;
     let tour = main_menu::tour_name(tour_step);
     html! {
@@ -79,15 +78,11 @@ pub(crate) fn view(props: &Props) -> Html {
             role="tabpanel"
             aria-label={playground_text::controls::first_steps().text(ui.locale)}
         >
-            <h2>{ words::purpose().text(ui.locale) }</h2>
-            <p class="now">
-                <b>{ main.text(ui.locale) }</b>
-                <span>{ detail.map(|detail| detail.text(ui.locale)) }</span>
-            </p>
+            { now(props) }
             if let Some(invitation) = &props.invitation {
                 <p class="invitation">{ invitation.text(ui.locale) }</p>
-            } else if let Some(index) = current_step(props) {
-                { step_button(props, index) }
+            } else if let Some(instruction) = instruction(props) {
+                { instruction.view(ui) }
             } else {
                 <div class="then">
                     { practice::then().text(ui.locale) }
@@ -104,15 +99,48 @@ pub(crate) fn view(props: &Props) -> Html {
     }
 }
 
+/// Raft's purpose, followed by a step's lines so far and its conclusion, or else by the headline.
+fn now(props: &Props) -> Html {
+    let locale = props.ui.locale;
+    let lines = props.lines.as_ref();
+    let line = lines.and_then(|lines| lines.texts.get(lines.current?));
+    let Headline { main, detail } = &props.headline;
+    let (main, conclusion, detail) = match &props.told {
+        Some(Told::UnderWay) => (line.or(Some(main)), None, None),
+        Some(Told::Over { conclusion, .. }) => (None, Some(conclusion), None),
+        None => {
+            let is_done = props.steps.iter().all(|step| step.is_done);
+            (Some(main), None, detail.clone().or(is_done.then(words::all_done)))
+        }
+    };
+    let earlier = lines.map_or(&[][..], Lines::earlier);
+    html! {
+        <>
+            <div class="earlier">
+                <h2>{ words::purpose().text(locale) }</h2>
+                { for earlier.iter().map(|line| html! { <p>{ line.text(locale) }</p> }) }
+            </div>
+            <p class="now">
+                <b>
+                    { main.map(|main| main.text(locale)) }
+                    <span aria-live="polite">{ conclusion.map(|conclusion| conclusion.text(locale)) }</span>
+                </b>
+                <span>{ detail.map(|detail| detail.text(locale)) }</span>
+            </p>
+        </>
+    }
+}
+
 /// Whether to show the invitation, which lasts until the user acts on this cluster.
 fn is_inviting(scene: &Scene) -> bool {
     // An action can be undone, and an action in the past also starts another branch of the history.
-    let has_acted = scene.undo.is_some() || scene.branches > 0;
+    let has_acted = scene.undo.is_some() || scene.branches > 0 || scene.told.is_some();
     !has_acted && scene.first_steps.iter().all(|step| !step.is_done)
 }
 
 fn invitation(scene: &Scene) -> Text {
     match scene.leader {
+        Some(leader) if dom::matches_media("(pointer: coarse)") => words::invitation_to_tap(leader),
         Some(leader) => words::invitation(leader),
         None if scene.playing => words::invitation_without_leader(),
         None => words::invitation_while_paused(),
@@ -133,38 +161,66 @@ pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
 /// The step in progress, or else the first one that is not done. A finished step can still have an instruction, such
 /// as to heal the network.
 fn current_step(props: &Props) -> Option<usize> {
-    let in_progress = ORDER
+    let in_progress = [REWIND_STEP]
         .into_iter()
+        .chain(ORDER)
         .find(|&index| next_instruction(props.steps[index]).is_some());
     in_progress.or_else(|| ORDER.into_iter().find(|&index| !props.steps[index].is_done))
 }
 
 /// The button for what the reader should do next. It keeps its place, and the focus, while there is only something to
-/// wait for.
-fn step_button(props: &Props, index: usize) -> Html {
-    let locale = props.ui.locale;
-    let step = props.steps[index];
-    let (label, action) = match props.needed_server {
-        Some(server) => (words::restart_one(), Action::Restart { server }),
-        None => {
-            let label = next_instruction(step).unwrap_or_else(|| name(props, index));
-            (label, Action::TakeFirstStep(index))
+/// watch or to wait for.
+struct Instruction {
+    label: Text,
+    action: Action,
+    is_wait: bool,
+    /// `None` while the button only hurries a film along.
+    number: Option<u64>,
+}
+
+impl Instruction {
+    fn view(self, ui: &Ui) -> Html {
+        let counter = |number| examples::step_in_short(number, INSTRUCTIONS.iter().sum()).text(ui.locale);
+        html! {
+            <div class="instruction">
+                <button
+                    class={self.number.map(|_| "primary")}
+                    aria-disabled={self.is_wait.then_some("true")}
+                    onclick={ui.click(self.action)}
+                >
+                    { self.label.text(ui.locale) }
+                </button>
+                <small>{ self.number.map(counter) }</small>
+            </div>
+        }
+    }
+}
+
+/// `None` when all steps are done.
+fn instruction(props: &Props) -> Option<Instruction> {
+    let is_steppable = props.lines.as_ref().is_some_and(|lines| lines.are_steppable);
+    let (label, action, index) = match (&props.told, props.needed_server) {
+        (Some(Told::UnderWay), _) if is_steppable => (examples::next(), Action::NextLine, None),
+        (Some(Told::UnderWay), _) => (examples::next(), Action::SkipToStop, None),
+        (Some(Told::Over { retry: Some(write), .. }), _) => (words::retry(write), Action::Play, Some(PARTITION_STEP)),
+        (_, Some(server)) => (
+            words::restart_one(),
+            Action::Restart { server },
+            Some(current_step(props)?),
+        ),
+        (_, None) => {
+            let index = current_step(props)?;
+            let label = next_instruction(props.steps[index]).unwrap_or_else(|| name(props, index));
+            (label, Action::TakeFirstStep(index), Some(index))
         }
     };
-    let is_wait = matches!(
-        step.stage,
-        Stage::AwaitLeader | Stage::AwaitSecondLeader | Stage::AwaitCommit
-    );
-    let is_wait = is_wait && props.needed_server.is_none();
-    let counter = examples::step_in_short(instruction_number(props, index), INSTRUCTIONS.iter().sum());
-    html! {
-        <div class="instruction">
-            <button class="primary" aria-disabled={is_wait.then_some("true")} onclick={props.ui.click(action)}>
-                { label.text(locale) }
-            </button>
-            <small>{ counter.text(locale) }</small>
-        </div>
-    }
+    let waits = [Stage::AwaitLeader, Stage::AwaitSecondLeader, Stage::AwaitCommit];
+    Some(Instruction {
+        is_wait: matches!(action, Action::TakeFirstStep(index) if waits.contains(&props.steps[index].stage)),
+        number: index.map(|index| instruction_number(props, index)),
+        label,
+        action,
+    })
 }
 
 /// Counts the instructions that the reader has been given. A wait belongs to the instruction before it.
@@ -173,6 +229,7 @@ fn instruction_number(props: &Props, index: usize) -> u64 {
     let within_step = match props.steps[index].stage {
         Stage::WriteToBoth(_) | Stage::WriteTo(_) | Stage::AwaitCommit | Stage::ChangePast(_) => 2,
         Stage::Heal => 3,
+        _ if matches!(props.told, Some(Told::Over { retry: Some(_), .. })) => 4,
         _ => 1,
     };
     others_done.map(|other| INSTRUCTIONS[other]).sum::<u64>() + within_step
@@ -212,6 +269,9 @@ fn next_instruction(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
 
 /// The action that the first steps suggest next.
 pub(crate) fn hint(scene: &Scene) -> Option<Hint> {
+    if scene.told == Some(Told::UnderWay) {
+        return None;
+    }
     let newest_leader = scene.leaders.first().copied();
     // A new visitor has to start playback, or no leader is ever elected.
     if newest_leader.is_none() && !scene.playing && scene.first_steps.iter().all(|step| !step.is_done) {

@@ -112,7 +112,7 @@ impl PanelFocus {
         if !is_lost {
             return;
         }
-        let panel = || dom::find(root, PANEL).or_else(|| dom::find(root, "[role=tabpanel]"));
+        let panel = || dom::find(root, PANEL).or_else(|| dom::find(root, ".body [role=tabpanel]"));
         let fallback = part.filter(|part| part.is_connected()).or_else(panel);
         if let Some(fallback) = &fallback {
             let _ = fallback.set_attribute("tabindex", "-1");
@@ -149,7 +149,7 @@ fn find_opener(root: Option<&Element>, focused: Option<Element>) -> Option<Eleme
 fn return_focus(root: &Element, opener: &Element) {
     focus_without_scrolling(opener);
     if focused(root).as_ref() != Some(opener)
-        && let Ok(Some(tab)) = root.query_selector(".tabs [aria-selected=true]")
+        && let Ok(Some(tab)) = root.query_selector(".tabs [role=tab][tabindex='0']")
     {
         // The opener has been removed or disabled.
         focus_without_scrolling(&tab);

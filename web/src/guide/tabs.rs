@@ -1,7 +1,8 @@
 //! The tab bar of the *guide*, the panel of explanations beside or below the ring of servers. The bar ends with the
 //! *verdict*, a line that says whether Raft's guarantees hold.
 //!
-//! There is rarely room for every tab, so [`offered_tabs`] chooses them by the layout and by what is open.
+//! There is rarely room for every tab, so [`offered_tabs`] chooses them by the layout and by what is open. They
+//! never depend on the selected tab or on what happens in the cluster, so that the bar holds still.
 
 use std::rc::Rc;
 
@@ -31,7 +32,6 @@ pub(crate) struct Props {
     pub(crate) has_script: bool,
     /// Whether the editor is open, in a tab or in its own column.
     pub(crate) is_editing: bool,
-    pub(crate) has_violation: bool,
     /// The component that renders [`verdict`].
     pub(crate) verdict: Part,
     /// The picture on screen, if the reader can choose another.
@@ -43,6 +43,12 @@ pub(crate) struct Props {
 
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
+    // A menu can open the rules where they have no tab. The keyboard must still reach the bar.
+    let tab_stop = if is_offered(props.tab, props) {
+        props.tab
+    } else {
+        Tab::Story
+    };
     let button = |(tab, name): (Tab, Text)| {
         let is_chosen = tab == props.tab;
         html! {
@@ -50,7 +56,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 key={tab as u8}
                 role="tab"
                 aria-selected={is_chosen.to_string()}
-                tabindex={if is_chosen { "0" } else { "-1" }}
+                tabindex={if tab == tab_stop { "0" } else { "-1" }}
                 data-name={name.text(ui.locale)}
                 onclick={ui.click(Intent::Tab(tab))}
             >
@@ -59,7 +65,7 @@ pub(crate) fn view(props: &Props) -> Html {
         }
     };
     html! {
-        <div class={classes!("tabs", (props.tab == Tab::Start).then_some("at-start"))}>
+        <div class="tabs">
             { props.picture.filter(|_| props.has_picture_switch).map(|picture| picture_switch::view(picture, ui)) }
             <div
                 role="tablist"
@@ -88,34 +94,16 @@ fn offered_tabs(props: &Props) -> impl Iterator<Item = (Tab, Text)> {
 }
 
 fn is_offered(tab: Tab, props: &Props) -> bool {
-    let needs_logs_tab = !props.frame.fits_logs;
     match tab {
         Tab::Script => props.has_script,
         Tab::Start => props.has_first_steps && props.example.is_none(),
         Tab::Example => props.example.is_some(),
         Tab::Story => true,
         Tab::Logs | Tab::Sequence if props.picture.is_some() => false,
-        Tab::Logs => needs_logs_tab,
-        // This tab gives way to the Logs tab on the first screen, and to the open Rules tab in a narrow layout.
-        Tab::Sequence => match props.tab {
-            Tab::Start => !needs_logs_tab,
-            Tab::Rules => props.frame.is_wide,
-            _ => true,
-        },
-        Tab::Rules => props.has_rules && has_room_for_rules(props),
-    }
-}
-
-/// Whether the bar has room for the Rules tab. Without the tab, the rules can still be opened from a menu.
-fn has_room_for_rules(props: &Props) -> bool {
-    // The verdict names a violated guarantee. Only a large layout, one that always shows the logs, fits both.
-    let has_switch = props.picture.is_some() && props.has_picture_switch;
-    let verdict_needs_room = props.has_violation && (!props.frame.has_logs || has_switch);
-    match props.tab {
-        Tab::Rules => true,
-        // The first screen has as few controls as possible.
-        Tab::Start => false,
-        _ => !props.frame.is_cramped() && !props.is_editing && !verdict_needs_room,
+        Tab::Logs => !props.frame.fits_logs,
+        Tab::Sequence => true,
+        // A phone has no room for this tab, whichever way it is held.
+        Tab::Rules => props.has_rules && props.frame.fits_two_pictures() && !props.is_editing,
     }
 }
 
@@ -138,7 +126,8 @@ pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
             aria-label={label.clone()}
             onclick={on_click}
         >
-            { sign }<span>{ label }</span>
+            { sign }<span class="in-full">{ label }</span>
+            if violated.is_some() { <span class="in-short">{ words::violated().text(ui.locale) }</span> }
         </button>
     }
 }

@@ -2,23 +2,20 @@
 //!
 //! The [`Extent`] is the range of log indexes that have a column. The [`Viewport`] is the table's scroll position and
 //! width, counted in columns, which are all equally wide. Together they give the [`Columns`] to render.
-//!
-//! A row has a sticky heading (`.corner` in the header row), the entries, an empty `.filler` and the sticky state
-//! machine (`th.state`). Only the entries and the filler scroll.
 
 use std::cell::Cell;
 
 use raft_playground::model::LogRow;
-use web_sys::Element;
 
+use super::fit::Fit;
 use crate::ui::recycled_keys::RecycledKeys;
 
 /// The table has at least this many columns, even if all logs are empty. With more, a phone would show only empty ones.
 const COLUMNS_MIN: u64 = 2;
 /// Columns are rendered in steps of this many, and at least one step beyond the visible ones.
 const STEP: i32 = 4;
-/// Extra columns rendered at the end. Scrolling back by fewer than this still counts as being at the end.
-const SPARE_AT_END: i32 = 2;
+/// Extra columns rendered at the end, for a user who starts to scroll back.
+const SPARE_AT_END: i32 = 3;
 /// The steps rendered in addition to those that fit: one on each side, and two because both the scroll position and the
 /// width are rounded down to whole steps.
 const SPARE_STEPS: i32 = 4;
@@ -53,47 +50,23 @@ impl Default for Viewport {
 }
 
 impl Viewport {
-    /// Measures the table. `end_px` is how far it was scrolled when the user was last at the end: they count as being
-    /// there until they scroll back from that position, however many columns were added.
-    pub(super) fn measure(scroller: &Element, end_px: Option<i32>) -> Option<Viewport> {
-        let width_of = |selector| Some(scroller.query_selector(selector).ok()??.client_width());
-        let column_px = width_of("th.index")?.max(1);
-        let left_px = scroller.scroll_left();
-        let width_px = scroller.client_width();
-
-        let to_end_px = scroller.scroll_width() - width_px - left_px;
-        let is_near_end = to_end_px <= SPARE_AT_END * column_px;
-        let at_end = is_near_end || end_px.is_some_and(|end_px| left_px >= end_px);
-
-        // The entries get the width between the sticky row headings and state machines. Near the end, add the few
-        // pixels left to scroll. A longer distance is ignored, because the table is about to jump to the end.
-        let overhang_px = if is_near_end { to_end_px } else { 0 };
-        let entries_px = width_px + overhang_px - width_of(".corner")? - width_of("th.state")?;
-        // Round up, because the first column may be partly visible.
-        let partly_visible = (entries_px + column_px - 1).max(0) / column_px;
-        // Count the columns whose entries can be read: leave out the empty filler at the end, and count the first
-        // column only if at least half of it is visible.
-        let readable = if left_px > 0 {
-            (entries_px - width_of(".filler")? + column_px / 2) / column_px
-        } else {
-            partly_visible
-        };
-
+    /// The viewport of a table that is scrolled by `left_px`.
+    pub(super) fn new(fit: Fit, left_px: i32, at_end: bool) -> Viewport {
         if at_end {
-            Some(Viewport::anchored_to_end(partly_visible, readable))
+            Viewport::anchored_to_end(fit.columns)
         } else {
-            Some(Viewport::anchored_to_start(left_px / column_px, width_px / column_px))
+            Viewport::anchored_to_start((f64::from(left_px) / fit.column_px).round() as i32, fit.columns)
         }
     }
 
     /// A table that is scrolled to its end. Columns are counted from the end, so new ones do not change the viewport.
-    fn anchored_to_end(partly_visible: i32, readable: i32) -> Viewport {
+    fn anchored_to_end(columns_that_fit: i32) -> Viewport {
         Viewport {
             at_end: true,
             skipped: 0,
             // This is the common case, and every seek changes all columns, so render little more than what is visible.
-            rendered: at_least_zero(partly_visible + SPARE_AT_END),
-            readable_at_end: at_least_zero(readable),
+            rendered: at_least_zero(columns_that_fit + SPARE_AT_END),
+            readable_at_end: at_least_zero(columns_that_fit),
             scrolled_past: 0,
         }
     }

@@ -86,25 +86,19 @@ pub(super) fn scroll_focus_into_view(root: &Element) {
     let bounds_of = |selector: &str| Some(dom::bounds(&dom::find(&scroller, selector)?));
     // Measure the column header: Yew renders the headers first, and the entries are misaligned until their rows follow.
     let column = bounds_of(&format!("th[data-column='{index}']"));
-    let (Some(row_heading), Some(column), Some(state)) = (bounds_of(".corner"), column, bounds_of("th.state")) else {
+    let (Some(row_heading), Some(column), Some(filler)) = (bounds_of(".corner"), column, bounds_of(".filler")) else {
         return;
-    };
-    // A figure may hide the state machine.
-    let right_edge = if state.width() > 0.0 {
-        state.left()
-    } else {
-        dom::bounds(&scroller).right()
     };
 
     let covered_left = row_heading.right() - column.left();
-    let covered_right = column.right() - right_edge;
+    let covered_right = column.right() - filler.left();
     let distance = if covered_right > 0.0 {
         covered_right
     } else {
         -covered_left.max(0.0)
     };
     // Bounding boxes include the page's scaling, but scroll offsets do not.
-    scroller.set_scroll_left(scroller.scroll_left() + (distance / dom::scale(&scroller)) as i32);
+    scroller.set_scroll_left(scroller.scroll_left() + (distance / dom::scale(&scroller)).round() as i32);
 }
 
 /// The scroll-to-end button disappears at the end. If it had the focus, the table gets it.

@@ -12,19 +12,30 @@
 
 use std::cell::Cell;
 
+use gloo_timers::callback::Timeout;
 use raft_playground::model::LogRow;
 use web_sys::Element;
 
 use super::SCROLLER;
 use super::columns::{Columns, Extent, Viewport};
+use super::fit::{Fit, snap};
 use super::focus::{FocusedEntry, move_focus_from_end_button, scroll_focus_into_view};
 use crate::ui::dom;
 use crate::ui::recycled_keys::RecycledKeys;
+
+/// Scrolling back by less than this still counts as being at the end. It is less than the narrowest column.
+const NEAR_END_PX: i32 = 16;
+/// Scrolling has ended after this long without a scroll event. Older Safari versions have no `scrollend` event.
+const SCROLL_END_MS: u32 = 120;
 
 #[derive(Default)]
 pub(crate) struct LogScroll {
     /// The first and last column as of the last render.
     extent: Extent,
+    /// The last measurements.
+    fit: Fit,
+    /// Aligns the columns once scrolling has ended. Replacing the timer cancels it.
+    snap_timer: Option<Timeout>,
     /// Which columns were in view at the last measurement.
     viewport: Viewport,
     /// The columns' Yew keys, which decide which DOM elements are recycled.
@@ -81,14 +92,24 @@ impl LogScroll {
             return false;
         };
 
-        let end_px = if before.at_end { self.end_px } else { None };
-        let stays_at_end = end_px.is_some_and(|end_px| scroller.scroll_left() >= end_px);
-        self.viewport = Viewport::measure(&scroller, end_px).unwrap_or(before);
+        let left_px = scroller.scroll_left();
+        let to_end_px = scroller.scroll_width() - scroller.client_width() - left_px;
+        let stays_at_end = to_end_px <= 1 || self.end_px.is_some_and(|end_px| left_px >= end_px);
+        let at_end = stays_at_end || to_end_px < NEAR_END_PX;
+        let Some(fit) = Fit::apply(&scroller) else {
+            return false;
+        };
+        self.viewport = Viewport::new(fit, left_px, at_end);
         if stays_at_end {
             // Follow the end, which moves right when the window narrows. `at_end` is not enough here: it also holds
             // near the end, and would pull back a user who is slowly scrolling away.
             scroll_to_end(&scroller);
+        } else if left_px != self.left_px || (fit.column_px - self.fit.column_px).abs() > f64::EPSILON {
+            let is_forward = at_end || left_px > self.left_px;
+            let scroller = scroller.clone();
+            self.snap_timer = Some(Timeout::new(SCROLL_END_MS, move || snap(&scroller, is_forward)));
         }
+        self.fit = fit;
         self.left_px = scroller.scroll_left();
         self.end_px = self.viewport.at_end.then_some(self.left_px);
 
@@ -128,7 +149,9 @@ impl LogScroll {
         let scroller = self.attach_scroller(root);
         let has_spare_column = true;
         let extent = Extent::of(logs, has_spare_column);
-        let has_new_extent = self.extent != extent;
+        // Any render can change the width of a label, a heading or a state machine.
+        let fit = scroller.as_ref().and_then(Fit::apply);
+        let has_changed = self.extent != extent || fit.is_some_and(|fit| fit != self.fit);
         self.extent = extent;
 
         // A changed highlight decides where to scroll. Otherwise, the table follows the growing logs.
@@ -139,7 +162,7 @@ impl LogScroll {
             scroll_to_column(scroller, highlighted.map(|index| index.saturating_sub(extent.first)));
             return true;
         }
-        if has_new_extent
+        if has_changed
             && self.viewport.at_end
             && let Some(scroller) = scroller
             && !self.has_scrolled_far_back(&scroller)
@@ -147,8 +170,7 @@ impl LogScroll {
             self.follow_end(&scroller);
         }
         let needs_measuring = std::mem::take(&mut self.needs_measuring);
-        // New entries may have changed the column width.
-        needs_measuring || has_new_extent
+        needs_measuring || has_changed
     }
 
     fn restore_focus(&mut self, root: &Element) {
@@ -170,8 +192,10 @@ impl LogScroll {
     /// Whether the user has scrolled back from the end by more than the table's visible width. This asks the DOM,
     /// because `viewport` is out of date until the browser sends its scroll event.
     fn has_scrolled_far_back(&self, scroller: &Element) -> bool {
+        // A table that has shrunk was scrolled back by the browser.
+        let overflow_px = scroller.scroll_width() - scroller.client_width();
         self.end_px
-            .is_some_and(|end_px| scroller.scroll_left() + scroller.client_width() < end_px)
+            .is_some_and(|end_px| scroller.scroll_left() + scroller.client_width() < end_px.min(overflow_px))
     }
 }
 

@@ -3,10 +3,11 @@
 //! This module renders the panel and the header, and [`row`] renders each server's log. Logs can have any length, so
 //! only the [`Columns`] in and near the visible area are rendered, with a spacer on each side for the rest.
 //! [`log_scroll`] tracks which columns those are. The row headings and the state machines stay in place while the
-//! entries scroll between them.
+//! entries scroll between them, and [`fit`] makes sure that only whole columns are in sight.
 
 mod columns;
 pub(crate) mod few_entries;
+mod fit;
 pub(crate) mod focus;
 mod label;
 pub(crate) mod log_scroll;
@@ -57,8 +58,6 @@ pub(crate) struct Props {
     pub(crate) is_terms_only: bool,
     /// Whether the headings and the state machines are as narrow as possible.
     pub(crate) is_narrow: bool,
-    /// Whether an entry is a button that opens its details. The first screen has as few controls as possible.
-    pub(crate) has_buttons: bool,
     /// Whether a click on a server crashes or restarts it, rather than opening its details.
     pub(crate) crashes_servers: bool,
     pub(crate) ui: Ui,
@@ -78,6 +77,7 @@ pub(crate) fn view(props: &Props) -> Html {
         "scroller",
         props.is_terms_only.then_some("terms-only"),
         props.is_narrow.then_some("narrow"),
+        (!props.at_end).then_some("scrolled-back"),
         (props.style != TableStyle::Pointers).then_some("large-cells"),
         (props.style == TableStyle::CommitSpan).then_some("with-span")
     );

@@ -29,8 +29,6 @@ struct RowProps {
     omissions: Omissions,
     /// The indexes whose whole column is omitted.
     hidden_columns: Vec<u64>,
-    /// Whether each entry is a button that opens its details.
-    has_buttons: bool,
     /// Whether an entry that is not on disk yet looks different.
     shows_disks: bool,
     crashes_server: bool,
@@ -70,7 +68,6 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         pointers: pointers_in_view(row, server, props),
         omissions: props.omissions,
         hidden_columns: hidden_columns.to_vec(),
-        has_buttons: props.has_buttons,
         shows_disks: props.layers.has(Layer::Details),
         crashes_server: props.crashes_servers,
         role: server.role,
@@ -111,9 +108,8 @@ fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Poi
         props.layers,
         props.omissions,
     );
-    let shows_log_start = first_visible <= 1;
     // A pointer that has moved back leaves a trail, whose right end is at `from`.
-    pointers.retain(|pointer| shows_log_start || pointer.from.unwrap_or(pointer.index) > first_visible);
+    pointers.retain(|pointer| pointer.from.unwrap_or(pointer.index) >= first_visible);
     pointers
 }
 
@@ -277,7 +273,7 @@ fn is_in_snapshot(row: &LogRow, index: u64) -> bool {
     (row.first_index..=row.snapshot_index).contains(&index)
 }
 
-/// An entry's box, with its content and term. It is a button only if the table has buttons.
+/// An entry's button. Its name is the content and term that it shows, and its tooltip is its description.
 fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let row = &props.row;
     let locale = props.ui.locale;
@@ -298,18 +294,12 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let on_click = props.ui.click(Action::Select(Selection::Entry { server, index, term }));
 
     let title = entry_tooltip(entry, index, differs, props);
-    let content = html! {
-        <>
-            { label::view(entry, locale) }
-            if term > 0 { <small class="of-term">{ term }</small> }
-        </>
-    };
-    if !props.has_buttons {
-        return html! { <span {class} role="img" aria-label={title.clone()} {title}>{ content }</span> };
-    }
     let tabindex = if is_tab_stop { "0" } else { "-1" };
     html! {
-        <button {class} {tabindex} aria-label={title.clone()} {title} onclick={on_click}>{ content }</button>
+        <button {class} {tabindex} {title} onclick={on_click}>
+            { label::view(entry, locale) }
+            if term > 0 { <small class="of-term">{ term }</small> }
+        </button>
     }
 }
 

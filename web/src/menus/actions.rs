@@ -2,6 +2,9 @@
 //!
 //! The row has two menus, whose contents are separate parts: `partition_menu.rs`, and [`more_menu`] for the less
 //! common actions. A button that the open puzzle forbids is marked as disabled, and its tooltip gives the reason.
+//! The arrow attached to Write opens `request_form.rs`.
+
+mod request_form;
 
 use playground_text::{Text, controls as words, details, practice};
 use raft_playground::model::exercise::ExerciseInput;
@@ -91,15 +94,18 @@ fn control_button(control: &Control, button: Button, state: &RowState, presets: 
         return popover::with_class(id, class, name.into(), Some(hint), control.shortcut(), presets.html());
     }
     html! {
-        <button
-            class={button.class}
-            title={hint}
-            aria-keyshortcuts={control.shortcut()}
-            aria-disabled={(refusal.is_some() || (button.is_disabled)(state)).then_some("true")}
-            onclick={control.on_click(&state.ui)}
-        >
-            { name }
-        </button>
+        <>
+            <button
+                class={button.class}
+                title={hint}
+                aria-keyshortcuts={control.shortcut()}
+                aria-disabled={(refusal.is_some() || (button.is_disabled)(state)).then_some("true")}
+                onclick={control.on_click(&state.ui)}
+            >
+                { name }
+            </button>
+            if matches!(button.kind, RowButton::Write) { { request_form::view(state) } }
+        </>
     }
 }
 
@@ -131,7 +137,7 @@ pub(crate) fn more_menu(state: &RowState) -> Html {
     html! {
         <ul>
             // The style sheets show this item only if they hide the row's Read button.
-            { item(Some("to-read"), &words::read(&state.next_read), &read_hint, on_read, ui) }
+            { item(Some("to-read"), &state.read_name(), &read_hint, on_read, ui) }
             { item(None, &words::follow_write(), &words::follow_write_hint(), FOLLOW_WRITE.on_click(ui), ui) }
             { item(None, &details::messages(), &details::messages_hint(), NEXT_MESSAGE.on_click(ui), ui) }
             { item(None, &quiz_label, &practice::ask_me_hint(), Some(on_quiz), ui) }
@@ -171,7 +177,7 @@ fn is_quiz_on(state: &RowState) -> bool {
 
 /// Closes the menu that holds the clicked item. If the item opens a popover, that popover then replaces the menu
 /// instead of covering it.
-pub(super) fn close_menu(event: &MouseEvent) {
+pub(super) fn close_menu(event: &Event) {
     if let Some(menu) = dom::closest(event, ".popover") {
         let _ = menu.unchecked_into::<HtmlElement>().hide_popover();
     }

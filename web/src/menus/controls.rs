@@ -7,13 +7,17 @@
 use std::rc::Rc;
 
 use playground_text::{Text, cluster, controls, help};
+use raft_playground::layout;
 use raft_playground::model::practice::{Practice, RowButton};
-use raft_playground::model::{LinkView, Scene, Selection};
+use raft_playground::model::{LinkView, Role, Scene, Selection};
 use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
 
 use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, Ui};
+
+/// A longer key is shortened on a button.
+pub(super) const KEY_EMS_MAX: f64 = 4.0;
 
 /// The state that the buttons below the ring depend on.
 #[derive(Clone, PartialEq)]
@@ -25,6 +29,8 @@ pub(crate) struct RowState {
     /// The leaders, newest first. During a partition, each side can have one.
     pub(crate) leaders: Rc<[u64]>,
     pub(crate) servers: u64,
+    /// Each server's ID and role.
+    pub(crate) roles: Rc<[(u64, Role)]>,
     /// Whether any link is cut.
     pub(crate) is_cut: bool,
     /// What [`Action::Undo`] would undo.
@@ -144,7 +150,7 @@ pub(crate) const READ: Control = with_button(
     Button {
         kind: RowButton::Read,
         class: "read",
-        name: |state| controls::read(&state.next_read),
+        name: RowState::read_name,
         hint: RowState::read_hint,
         is_disabled: |_| false,
     },
@@ -242,6 +248,7 @@ impl RowState {
             next_read: scene.next_read.clone(),
             leaders: scene.leaders.clone(),
             servers: scene.servers.len() as u64,
+            roles: scene.servers.iter().map(|server| (server.id, server.role)).collect(),
             is_cut: scene.links.iter().any(LinkView::is_cut),
             undo: scene.undo.clone(),
             practice: scene.practice.clone(),
@@ -254,6 +261,10 @@ impl RowState {
     /// The reason why the open puzzle forbids a button, or `None` if the button is allowed.
     pub(crate) fn why_not(&self, button: RowButton) -> Option<&Text> {
         self.practice.as_ref()?.buttons[button as usize].as_ref()
+    }
+
+    pub(crate) fn read_name(&self) -> Text {
+        controls::read(&layout::shortened(&self.next_read, KEY_EMS_MAX))
     }
 
     pub(crate) fn read_hint(&self) -> Text {

@@ -92,7 +92,7 @@ fn reveal_open_example(menu: &Element) {
     let Some(example) = dom::find(menu, ":popover-open details [aria-current]") else {
         return;
     };
-    if let Ok(Some(chapter)) = example.closest("details") {
+    if let Ok(Some(chapter)) = example.closest("details:not([open])") {
         let _ = chapter.set_attribute("open", "");
     }
     let area = dom::bounds(menu);

@@ -1,6 +1,7 @@
 //! Buttons, keys and menus: the header, the row below the ring, and a server's context menu.
 
 pub(crate) mod actions;
+pub(crate) mod conditions;
 pub(crate) mod controls;
 pub(crate) mod examples;
 pub(crate) mod header;

@@ -1,28 +1,13 @@
 //! Sliders for the network and the disks: delay, loss and duplication of messages, and the duration of disk writes.
 //!
-//! A [`Dial`] is one such quantity. It offers a fixed list of values, and a *stop* is an index into that list.
+//! A *dial* is one such quantity. It offers a fixed list of values, and a *stop* is an index into that list.
 
-use playground_text::cluster as words;
-use raft_playground::model::network::{Dial, Setting};
+use raft_playground::model::network::Setting;
 use raft_playground::session::Action;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::{Ui, dom};
-
-/// The sliders that apply to all links and all disks.
-pub(crate) fn all(settings: &[Setting], ui: &Ui) -> Html {
-    let link_settings = settings.iter().filter(|setting| setting.dial != Dial::Disk);
-    let disk_settings = settings.iter().filter(|setting| setting.dial == Dial::Disk);
-    html! {
-        <>
-            <h2>{ words::all_links().text(ui.locale) }</h2>
-            { view(link_settings, None, ui) }
-            <h2>{ words::all_disks().text(ui.locale) }</h2>
-            { view(disk_settings, None, ui) }
-        </>
-    }
-}
 
 /// Sliders for these settings, which apply to the link `on` or else to all links. The value takes effect on release, so
 /// that one drag is one action; during the drag only the displayed number changes.

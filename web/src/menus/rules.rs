@@ -61,7 +61,7 @@ fn rule_row(rule: Rule, cluster: &ClusterSettings, ui: &Ui) -> Html {
     let open_example = ui.click(Intent::OpenExample(rule.id(), stop_number));
     let switch = SwitchButton {
         name,
-        risk: Some(risk),
+        description: risk,
         is_on,
         refusal: None,
     };

@@ -5,10 +5,9 @@ use yew::prelude::*;
 /// A labeled on/off switch.
 pub(super) struct SwitchButton {
     pub(super) name: String,
-    /// What can go wrong while the switch is off.
-    pub(super) risk: Option<String>,
+    pub(super) description: String,
     pub(super) is_on: bool,
-    /// Why the switch is disabled, if it is.
+    /// Why the switch is disabled, if it is. The reason replaces the description.
     pub(super) refusal: Option<String>,
 }
 
@@ -16,7 +15,7 @@ impl SwitchButton {
     pub(super) fn view(self, on_click: Callback<MouseEvent>) -> Html {
         let SwitchButton {
             name,
-            risk,
+            description,
             is_on,
             refusal,
         } = self;
@@ -29,17 +28,11 @@ impl SwitchButton {
                 role="switch"
                 aria-checked={is_on.to_string()}
                 aria-disabled={is_disabled.then_some("true")}
-                title={refusal.clone()}
                 onclick={on_click}
             >
                 <span>
                     { name }
-                    if let Some(risk) = risk {
-                        <small>{ risk }</small>
-                    }
-                    if let Some(why) = refusal {
-                        <small>{ why }</small>
-                    }
+                    <small>{ refusal.unwrap_or(description) }</small>
                 </span>
                 <svg viewBox="0 0 32 20" aria-hidden="true">
                     <rect x="1" y="1" width="30" height="18" rx="9" />

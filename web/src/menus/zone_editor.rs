@@ -32,7 +32,7 @@ pub(crate) fn view(zones: &Zones, ui: &Ui) -> Html {
             if zones.list.len() > 1 {
                 <div role="group" aria-label={round_trips.clone()}>
                     <span aria-hidden="true">{ round_trips }</span>
-                    <>{ for round_trip_fields }</>
+                    <div>{ for round_trip_fields }</div>
                 </div>
             }
             // `show_error` writes here. When the zones change, so does the key, which clears the error.

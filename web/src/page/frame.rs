@@ -13,7 +13,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 
-use crate::ui::dom;
+use crate::ui::dom::{self, set_css_number};
 
 /// In lecture mode, no text may be smaller than this fraction of the height.
 const LECTURE_FONT_SHARE_MIN: f64 = 0.018;
@@ -132,13 +132,6 @@ pub(crate) fn sequence_size(root: &Element) -> Option<(f64, f64)> {
 pub(crate) fn stage_width(root: &Element) -> Option<f64> {
     let stage = root.query_selector(".stage").ok()??;
     Some(f64::from(stage.client_width()))
-}
-
-fn set_css_number(element: &Element, name: &str, value: f64) {
-    if let Some(element) = element.dyn_ref::<HtmlElement>() {
-        let rounded = (value * 100.0).round() / 100.0;
-        let _ = element.style().set_property(name, &rounded.to_string());
-    }
 }
 
 /// Enters or exits full screen, if the browser allows it.

@@ -109,6 +109,11 @@ impl Page<'_> {
         self.appearance.has_logs_below(self.tab(), self.scene)
     }
 
+    /// Whether the table below the guide has so many rows that they leave no room for pointers.
+    fn has_squeezed_logs(&self) -> bool {
+        self.has_logs_below() && !self.appearance.frame.fits_full_rows
+    }
+
     /// The picture on screen, if the reader can choose another.
     fn switchable_picture(&self) -> Option<PictureKind> {
         self.appearance
@@ -127,12 +132,14 @@ impl Page<'_> {
         let layers = self.appearance.layers.for_scene(self.scene);
         // Pointers that move would compete with an example's lines. An example about them asks for the table.
         let is_followed = self.scene.example.as_ref().is_some_and(OpenExample::is_followed);
-        if is_followed
+        let would_compete = is_followed
             && self.has_logs_below()
             && self.switchable_picture().is_some()
-            && !needs_ring_and_logs(self.scene)
-        {
+            && !needs_ring_and_logs(self.scene);
+        if would_compete {
             layers.for_newcomers()
+        } else if self.has_squeezed_logs() {
+            layers.for_newcomers().with(Layer::Values)
         } else {
             layers
         }
@@ -259,7 +266,6 @@ impl Page<'_> {
             has_rules: scene.trace.is_none(),
             has_script: self.is_editing() && !frame.has_editor_column,
             is_editing: self.is_editing(),
-            has_violation: scene.properties.iter().any(|property| property.violation.is_some()),
             verdict: parts::guide::verdict(self),
             ui: self.ui.clone(),
         }
@@ -298,6 +304,7 @@ impl Page<'_> {
             <section {class} tabindex="-1" role="group" aria-label={controls::cluster().text(self.ui.locale)}>
                 if picture == PictureKind::Ring { { self.ring() } }
                 { other.html() }
+                { parts::menus::conditions(self).html() }
                 { parts::zone_bar(self).unwrap_or_default().html() }
                 { actions }
             </section>

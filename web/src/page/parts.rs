@@ -109,7 +109,6 @@ pub(super) fn logs(page: &Page) -> Part {
         highlight: page.picture.pointed_at(page.scene),
         columns: page.panels.log_scroll.columns(&page.scene.logs, has_spare_column),
         at_end: page.panels.log_scroll.is_at_end(),
-        has_buttons: page.appearance.show != PartSet::ALL || page.tab() != Tab::Start,
         crashes_servers: page.is_lone_table() && !page.appearance.is_readonly && page.scene.trace.is_none(),
         is_narrow: is_table_narrow(page),
         is_terms_only: page.scene.cluster.shows_only_terms,
@@ -135,11 +134,15 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
     has_next_index && (points_past_end || !is_tight)
 }
 
-/// Whether the table's headings and state machines give way to the entries: on a phone, and in a tab beside the ring.
+/// Whether the table's headings and state machines give way to the entries: on a phone, and beside the ring if the
+/// table is in a tab or the window is small.
 fn is_table_narrow(page: &Page) -> bool {
+    /// In a small window, the table is as wide as the stage.
+    const WIDTH_MIN_PX: f64 = 500.0;
     let frame = page.appearance.frame;
     let has_two_columns = page.appearance.show == PartSet::ALL && frame.is_wide;
-    frame.is_phone || (has_two_columns && (page.tab() == Tab::Logs || !frame.fits_two_pictures()))
+    let is_small = page.appearance.stage_width < WIDTH_MIN_PX || !frame.fits_two_pictures();
+    frame.is_phone || (has_two_columns && (page.tab() == Tab::Logs || is_small))
 }
 
 /// The log table's style: `Pointers`, unless a figure shows the table without the ring.

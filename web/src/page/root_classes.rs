@@ -20,6 +20,7 @@ impl Page<'_> {
                 frame.has_small_guide.then_some("small-guide"),
                 (frame.is_wide && !frame.has_logs).then_some("short"),
                 self.has_logs_below().then_some("logs-below"),
+                self.has_squeezed_logs().then_some("squeezed-logs"),
                 self.appearance.offers_pictures(self.scene).then_some("with-example"),
             ),
             Layout::Figure => figure::classes(self),

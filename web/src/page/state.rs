@@ -245,7 +245,7 @@ impl Appearance {
     pub(super) fn has_logs_on_stage(&self, scene: &Scene) -> bool {
         match self.replacement {
             Some(picture) => picture == PictureKind::Logs,
-            None if !self.frame.fits_two_pictures() || self.frame.fits_logs => false,
+            None if !self.frame.fits_two_pictures() || self.frame.fits_full_rows => false,
             None => needs_ring_and_logs(scene) && self.offers_pictures(scene),
         }
     }
@@ -253,8 +253,8 @@ impl Appearance {
     /// Whether the whole page has the log table below this tab of the guide. The tab's words come first.
     pub(super) fn has_logs_below(&self, tab: Tab, scene: &Scene) -> bool {
         let has_room = match tab {
+            Tab::Example | Tab::Story if self.offers_pictures(scene) => self.frame.fits_full_rows,
             Tab::Start | Tab::Story => self.frame.fits_logs,
-            Tab::Example if self.offers_pictures(scene) => self.frame.fits_logs,
             // These tabs are pictures themselves.
             Tab::Sequence | Tab::Logs => false,
             _ => self.frame.has_logs,

@@ -73,7 +73,7 @@ pub(crate) fn view(props: &Props, history: &History) -> Html {
             >
                 { stretches_layer(&history.stretches, height) }
                 { cover_layer(lanes.len() as u64, height) }
-                { marks_layer(&history.marks, height) }
+                { marks_layer(&history.marks) }
                 <div class="layer" aria-hidden="true"><div class="cursor" /></div>
             </div>
         </div>
@@ -106,16 +106,14 @@ fn cover_layer(lane_count: u64, height: u64) -> Html {
 }
 
 /// The marks, and a line with a label (`.pointed`) that `slider.rs` moves to the time under the pointer.
-fn marks_layer(marks: &Part, height: u64) -> Html {
+fn marks_layer(marks: &Part) -> Html {
     html! {
         <svg class="now" aria-hidden="true">
-            <g>
-                <g class="marks">{ marks.html() }</g>
-                <svg class="pointed" overflow="visible">
-                    <line y1="0" y2={height.to_string()} />
-                    <text y="11"></text>
-                </svg>
-            </g>
+            <g class="marks">{ marks.html() }</g>
+            <svg class="pointed" overflow="visible">
+                <line y1="0" y2="100%" />
+                <text y="16"></text>
+            </svg>
         </svg>
     }
 }

@@ -54,6 +54,13 @@ pub(crate) fn scale(element: &Element) -> f64 {
     if scale.is_normal() { scale } else { 1.0 }
 }
 
+pub(crate) fn set_css_number(element: &Element, name: &str, value: f64) {
+    if let Some(element) = element.dyn_ref::<HtmlElement>() {
+        let rounded = (value * 100.0).round() / 100.0;
+        let _ = element.style().set_property(name, &rounded.to_string());
+    }
+}
+
 /// Scrolls down by a distance in window pixels.
 pub(crate) fn scroll_down(scroller: &Element, by: f64) {
     scroller.set_scroll_top(scroller.scroll_top() + (by / scale(scroller)) as i32);

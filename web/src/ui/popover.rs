@@ -60,10 +60,13 @@ pub(crate) fn open(target: &Element, id: &str) {
     }
 }
 
-/// Moves the focus into the search field of an open popover that has one, so that nobody types into the page by
+/// Moves the focus into the first text field of an open popover that has one, so that nobody types into the page by
 /// mistake. Touch devices are exempt, because the on-screen keyboard would cover the list.
 pub(crate) fn focus_search(within: &Element) {
-    let field = dom::find(within, ".popover:popover-open input[type=search]");
+    let field = dom::find(
+        within,
+        ".popover:popover-open :is(input[type=search], [data-first-field])",
+    );
     if let Some(field) = field
         && dom::matches_media("(pointer: fine)")
     {

@@ -40,6 +40,8 @@ impl PartialEq for Scene {
             details,
             undo,
             first_steps,
+            told,
+            random_faults,
             example,
             practice,
             trace,
@@ -68,6 +70,8 @@ impl PartialEq for Scene {
             && *details == other.details
             && *undo == other.undo
             && *first_steps == other.first_steps
+            && *told == other.told
+            && *random_faults == other.random_faults
             && *example == other.example
             && *practice == other.practice
             && *trace == other.trace

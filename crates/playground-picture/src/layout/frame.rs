@@ -8,6 +8,8 @@ const LOG_ROW: f64 = 41.0;
 /// The height that the page needs apart from those rows; see [`Frame::has_logs`] and [`Frame::fits_logs`].
 const HEIGHT_WITH_ANY_TAB: f64 = 515.0;
 const HEIGHT_WITH_SHORT_TAB: f64 = 435.0;
+/// The tabs are chosen for a cluster of this size, so that they stay the same when servers join or leave.
+const USUAL_SERVERS: usize = 5;
 /// A row's height and the remaining height when presenting, before the zoom.
 const AUDIENCE_LOG_ROW: f64 = 30.0;
 const AUDIENCE_HEIGHT: f64 = 440.0;
@@ -37,9 +39,11 @@ pub struct Frame {
     pub is_phone: bool,
     /// Whether the logs fit below the guide's tabs.
     pub has_logs: bool,
-    /// Whether they at least fit below the first steps, an example and the list of events, so that they need no tab of
-    /// their own.
+    /// Whether the usual cluster's logs at least fit below the first steps and the list of events, so that the logs
+    /// need no tab of their own.
     pub fits_logs: bool,
+    /// Whether this cluster's logs fit there, or below an example, without squeezing their rows.
+    pub fits_full_rows: bool,
     /// Whether the area is so short that the lanes must be compact.
     pub is_low: bool,
     /// Whether the guide has little height: it is below the ring, or the area is short.
@@ -59,12 +63,14 @@ impl Frame {
         };
         let is_wide = width >= width_min && width > height;
         // Room for the header, the timeline, the guide and one row per server.
-        let rows = LOG_ROW * servers as f64;
+        let fits = |rest: f64, rows: usize| is_wide && height >= rest + LOG_ROW * rows as f64;
+        let fits_logs = fits(HEIGHT_WITH_SHORT_TAB, USUAL_SERVERS);
         Frame {
             is_wide,
             is_phone: width < TABLET_WIDTH,
-            has_logs: is_wide && height >= HEIGHT_WITH_ANY_TAB + rows,
-            fits_logs: is_wide && height >= HEIGHT_WITH_SHORT_TAB + rows,
+            has_logs: fits_logs && fits(HEIGHT_WITH_ANY_TAB, servers),
+            fits_logs,
+            fits_full_rows: fits(HEIGHT_WITH_SHORT_TAB, servers),
             // In a shorter area, full-size lanes would squeeze the ring until its labels were too small.
             is_low: height < f64::max(LOW_HEIGHT, HEIGHT_WITHOUT_LANES + HEIGHT_PER_LANE * servers as f64),
             has_small_guide: !is_wide || height < LOW_HEIGHT,
@@ -75,11 +81,12 @@ impl Frame {
     /// The frame for presenting, with everything enlarged by `zoom`. There is no header, and the timeline is compact.
     pub fn for_audience(width: f64, height: f64, servers: usize, zoom: f64) -> Frame {
         let frame = Frame::of(width, height, servers);
-        let needed = AUDIENCE_HEIGHT + AUDIENCE_LOG_ROW * servers as f64;
-        let has_logs = frame.is_wide && height / zoom >= needed;
+        let fits = |rows: usize| frame.is_wide && height / zoom >= AUDIENCE_HEIGHT + AUDIENCE_LOG_ROW * rows as f64;
         Frame {
-            has_logs,
-            fits_logs: has_logs,
+            has_logs: fits(servers.max(USUAL_SERVERS)),
+            // An audience could not read squeezed rows.
+            fits_logs: fits(servers.max(USUAL_SERVERS)),
+            fits_full_rows: fits(servers),
             has_editor_column: false,
             ..frame
         }
@@ -94,11 +101,6 @@ impl Frame {
     /// Whether a figure of this height has been squeezed so far that a table would leave only a tiny ring.
     pub fn squeezes_ring(height: f64, table_rows: usize) -> bool {
         height < f64::min(FIGURE_HEIGHT_PER_ROW * table_rows as f64, TALL_FIGURE_HEIGHT)
-    }
-
-    /// Whether there is room only for the main tabs.
-    pub fn is_cramped(self) -> bool {
-        !self.is_wide || self.is_low
     }
 }
 
@@ -133,10 +135,18 @@ mod tests {
     }
 
     #[test]
+    fn logs_tab_does_not_depend_on_the_servers() {
+        for servers in 1..=9 {
+            assert!(Frame::of(1366.0, 650.0, servers).fits_logs);
+            assert!(!Frame::of(1366.0, 600.0, servers).fits_logs);
+        }
+    }
+
+    #[test]
     fn many_servers_cramp_a_low_window() {
-        assert!(Frame::of(1024.0, 640.0, 9).is_cramped());
-        assert!(!Frame::of(1024.0, 640.0, 5).is_cramped());
-        assert!(!Frame::of(1280.0, 720.0, 9).is_cramped());
+        assert!(Frame::of(1024.0, 640.0, 9).is_low);
+        assert!(!Frame::of(1024.0, 640.0, 5).is_low);
+        assert!(!Frame::of(1280.0, 720.0, 9).is_low);
     }
 
     #[test]

@@ -8,7 +8,9 @@
 //! A *sound* leader can reach a majority and no member with a higher term. Its *duty* is a transfer, a membership
 //! change or a snapshot that it is sending. An *errand* is the user's latest request, if that is not a write.
 
-use playground_model::situation::{Campaign, Duty, Errand, Fate, Leader, Shortage, Situation, Standing, Write};
+use playground_model::situation::{
+    Campaign, Duty, Errand, Fate, Leader, Shortage, Situation, Standing, Surprise, Write,
+};
 use playground_model::{Layer, Layers, Scene};
 use playground_text::{Text, headline as words, story};
 
@@ -37,6 +39,25 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
         return news_headline(scene, layers);
     }
 
+    let Headline { main, detail } = cluster_headline(situation, layers);
+    Headline {
+        main,
+        detail: describe_surprise(situation).or(detail),
+    }
+}
+
+/// Explains an answer that looks like a mistake of Raft's.
+fn describe_surprise(situation: &Situation) -> Option<Text> {
+    let Some(Errand::Read { key, surprise, .. }) = &situation.errand else {
+        return None;
+    };
+    Some(match surprise.as_ref()? {
+        Surprise::Stale => words::stale_read(key),
+        Surprise::Overlapped { write, .. } => words::overlapping_read(write),
+    })
+}
+
+fn cluster_headline(situation: &Situation, layers: Layers) -> Headline {
     let (main, consequence) = if let Some(shortage) = situation.shortage {
         describe_shortage(shortage)
     } else {
@@ -242,7 +263,9 @@ fn describe_duty(leader: &Leader) -> Option<Text> {
 
 fn describe_errand(errand: &Errand, leader: &Leader) -> Text {
     match errand {
-        Errand::Read { key, is_answered: true } => words::has_read(key),
+        Errand::Read {
+            key, is_answered: true, ..
+        } => words::has_read(key),
         Errand::Read { key, .. } => words::reading(key),
         Errand::Snapshot { server, index, .. } => words::has_snapshot(*server, *index),
         Errand::MemberChange => words::leads_voters(leader.server, leader.voters),

@@ -72,7 +72,7 @@ impl WriteRequest<'_> {
     fn describe(&self, leaders: &[Leader]) -> Write {
         Write {
             command: self.position,
-            label: label::write(self.write),
+            label: label::brief(&label::write(self.write)),
             asked: self.call().map(|call| call.asked.0),
             fate: self.committed_fate().unwrap_or_else(|| self.pending_fate(leaders)),
             is_retry: self.is_retry(),

@@ -21,6 +21,7 @@ use raft_sim::{Command, Zones};
 
 use super::example::ActiveExample;
 use super::first_steps::Plan;
+use super::random_faults::RandomFaults;
 use super::requests::Requests;
 use super::workbench::{Undone, Workbench};
 use super::{Feedback, Session, config, faults};
@@ -31,7 +32,9 @@ impl Session {
         self.begin_action(&action);
         let leader_before = self.world().leader();
         let changes_cluster = action.changes_cluster();
+        let before = self.guide_before(&action);
         self.dispatch(action);
+        self.guide_after(before);
         let cursor = self.timeline().moment();
         let is_in_film = self
             .paced_screening()
@@ -124,8 +127,17 @@ impl Session {
             Action::DragMessage { message, by_us } => self.feedback = Feedback::DraggedMessage { message, by_us },
 
             // Requests of the user's clients
-            Action::Write { key, value } => self.write(self.requests().write(&key, &value)),
-            Action::WriteTo { server, key, value } => {
+            Action::Write { key, value }
+            | Action::WriteTo {
+                server: None,
+                key,
+                value,
+            } => self.write(self.requests().write(&key, &value)),
+            Action::WriteTo {
+                server: Some(server),
+                key,
+                value,
+            } => {
                 self.write(self.requests().write(&key, &value).to(NodeId(server)));
             }
             Action::WriteNext => self.write(self.requests().write_next()),
@@ -133,6 +145,9 @@ impl Session {
             Action::WriteAndFollow => {
                 self.bench.follow_next_write();
                 self.write(self.requests().write_next());
+            }
+            Action::Read { key, server, is_local } => {
+                self.try_record(self.requests().read(&key, server.map(NodeId), is_local));
             }
             Action::ReadNext => self.try_record(self.requests().read_next()),
             Action::ReadFrom { server, mode } => self.try_record(self.requests().read_from(NodeId(server), mode)),
@@ -160,6 +175,7 @@ impl Session {
                 self.try_record_all(cluster::toggle(switch, self.world()).into_iter().collect());
             }
             Action::SwitchAllRulesOn => self.try_record_all(faults::switch_all_rules_on(self.world())),
+            Action::ToggleRandomFaults => self.toggle_random_faults(),
             Action::TakeFirstStep(step) => self.take_first_step(step),
 
             // The history, and the panels about it
@@ -283,6 +299,16 @@ impl Session {
         // This comes last, because every command cancels a deferred step.
         if is_deferred {
             self.bench.first_steps.deferred = Some(step);
+        }
+    }
+
+    /// The tour and the puzzles allow no random faults.
+    fn toggle_random_faults(&mut self) {
+        let was_on = self.bench.random_faults.take().is_some();
+        if !was_on && !self.example.open().is_some_and(ActiveExample::has_task) {
+            self.bench.random_faults = Some(RandomFaults::new(self.timeline()));
+            self.in_example(ActiveExample::leave);
+            self.bench.playhead.play();
         }
     }
 

@@ -12,16 +12,19 @@
 //! │   ├── SequencePanel    the sequence diagram, and its selected arrow
 //! │   ├── UndoStack        the user's changes
 //! │   ├── FirstSteps       the checklist for new users
+//! │   ├── RandomFaults     the faults that happen by themselves, if they are on
 //! │   └── SceneCache       the latest scenes
 //! ├── ExampleState         the open example, tour or puzzle, which drives the workbench
 //! ├── Reading              the film of the way to a caption or a goal, and the reader's place in it
+//! ├── Episode              what follows the last of the first steps that the user has taken
 //! ├── Home                 the user's own cluster while an example is open
 //! ├── Questions            "What happens next?" after a command
 //! └── StopCondition        the goal that the embedding page waits for
 //! ```
 //!
 //! The session's own methods only connect these parts. `actions` routes actions, `playing` routes frames, `scenes`
-//! collects the scene, `switching` replaces the cluster, and `phrases` serves the embedding page.
+//! collects the scene, `switching` replaces the cluster, `guiding` tells the first steps, and `phrases` serves the
+//! embedding page.
 
 mod actions;
 mod announcer;
@@ -29,6 +32,7 @@ mod config;
 mod example;
 mod faults;
 mod first_steps;
+mod guiding;
 mod home;
 mod link_replay;
 mod opening;
@@ -39,6 +43,7 @@ mod player;
 mod playhead;
 mod playing;
 mod questions;
+mod random_faults;
 mod reading;
 mod requests;
 mod scene_cache;
@@ -85,6 +90,7 @@ use playground_text::Locale;
 use playground_view::{latest_kinds, lights};
 
 use example::ExampleState;
+use first_steps::Episode;
 use questions::Questions;
 use reading::Reading;
 use stop_condition::StopCondition;
@@ -100,6 +106,7 @@ pub struct Session {
     questions: Questions,
     stop_condition: StopCondition,
     reading: Reading,
+    episode: Option<Episode>,
     has_reduced_motion: bool,
     feedback: Feedback,
     /// Whether the sequence diagram is visible. It is not computed while it is hidden.
@@ -164,6 +171,7 @@ impl Session {
             questions: Questions::Off,
             stop_condition: StopCondition::Nothing,
             reading: Reading::default(),
+            episode: None,
             has_reduced_motion: false,
             feedback: Feedback::None,
             shows_sequence: false,

@@ -19,6 +19,7 @@ impl Session {
         let commands = instruction.commands(self.timeline());
         let commands = commands.map_err(|error| problem(instruction, &error))?;
         self.update(Action::DoAll(commands));
+        self.forget_episode();
         Ok(())
     }
 
@@ -40,6 +41,7 @@ impl Session {
             self.timeline().recording(),
             self.now_us() + EXPECT_US_MAX,
         );
+        self.forget_episode();
         self.stop_condition = StopCondition::Goal(Box::new(judge), expected);
         if let Some(expected) = expected {
             if self.bench.playhead.playback.is_paced() {

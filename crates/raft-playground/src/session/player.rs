@@ -64,8 +64,11 @@ pub trait Player {
     /// Returns whether that outdates the scene.
     fn watch(&mut self, layers: Layers, locale: Locale) -> bool;
 
-    /// Sets whether the reader is following the first steps, for which playback sometimes waits.
-    fn show_first_steps(&mut self, _is_shown: bool) {}
+    /// Sets whether the reader is following the first steps, which are told line by line. Returns whether the setting
+    /// has changed.
+    fn show_first_steps(&mut self, _is_shown: bool) -> bool {
+        false
+    }
 
     /// The code of the history at the cursor, if it is a recording.
     fn recording_code(&self) -> Option<String> {
@@ -158,8 +161,12 @@ impl Player for Session {
         has_other_lines
     }
 
-    fn show_first_steps(&mut self, is_shown: bool) {
-        self.shows_first_steps = is_shown;
+    fn show_first_steps(&mut self, is_shown: bool) -> bool {
+        let is_change = std::mem::replace(&mut self.shows_first_steps, is_shown) != is_shown;
+        if is_change {
+            self.bench.scenes.invalidate_all();
+        }
+        is_change
     }
 
     fn recording_code(&self) -> Option<String> {

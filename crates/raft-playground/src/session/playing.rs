@@ -36,10 +36,7 @@ impl Session {
         if let Some(step) = self.bench.first_steps.take_deferred(self.bench.playhead.timeline()) {
             self.update(Action::TakeFirstStep(step));
         }
-        let has_stepped = self.world().steps() != steps_before;
-        if self.shows_first_steps && has_stepped && self.bench.first_steps.take_pause(self.bench.playhead.timeline()) {
-            self.update(Action::Pause);
-        }
+        self.take_random_turn();
 
         let has_changed = self.world().steps() != steps_before
             || self.bench.playhead.span_us() != span_us_before
@@ -69,7 +66,29 @@ impl Session {
         }
     }
 
+    fn next_random_turn(&self) -> Option<Instant> {
+        self.bench.random_faults.as_ref()?.due(self.timeline())
+    }
+
+    /// Issues the random faults' next command, if it is due.
+    fn take_random_turn(&mut self) {
+        if !self.is_playing() || self.next_random_turn() != Some(self.world().now()) {
+            return;
+        }
+        self.bench.take_random_turn();
+        self.stop_condition.interrupt();
+        self.reading.forget_goals();
+        self.in_example(|open, bench| open.follow_cursor(false, bench));
+        self.questions.close_if_outdated(&self.bench);
+        self.plan();
+        self.bench.scenes.invalidate_all();
+    }
+
     fn play_to(&mut self, to: Position) {
+        let to = match self.next_random_turn() {
+            Some(turn) if turn.0 <= to.us => Position::at(turn.0),
+            _ => to,
+        };
         let limit = Moment {
             step: to.step.unwrap_or(u64::MAX),
             at: Instant(to.us),
@@ -95,6 +114,9 @@ impl Session {
     }
 
     pub(super) fn plan(&mut self) {
+        if let Some(faults) = &mut self.bench.random_faults {
+            faults.schedule(self.bench.playhead.timeline());
+        }
         let brief = self.brief();
         if brief.stop.is_none() && brief.constant_speed.is_some_and(|speed| speed > NARRATED_SPEED_MAX) {
             return self.bench.playhead.drop_film();
@@ -111,9 +133,12 @@ impl Session {
     fn brief(&self) -> Brief {
         let now = self.timeline().moment();
         let attempt = self.example.attempt();
-        let passage_stops = [self.run_target(), self.stop_condition.expected()];
+        let passage_stops = [self.run_target(), self.stop_condition.expected(), self.episode_end()];
         let passage_stop = passage_stops.into_iter().flatten().filter(|&stop| stop >= now).min();
+        // Playback does not pause for a random turn, but the director cannot see beyond it.
+        let turn = self.next_random_turn().filter(|_| now == self.timeline().end());
         let other_stops = [
+            turn.map(|at| Moment { step: u64::MAX, at }),
             self.questions.next_stop(now),
             attempt.and_then(|attempt| attempt.solved_at(now)),
         ];
@@ -187,7 +212,7 @@ impl Session {
         } else {
             None
         };
-        let stops = [caption, page_goal, example_goal, question, film_end];
+        let stops = [caption, page_goal, example_goal, question, film_end, self.episode_end()];
         let Some(stop) = stops
             .into_iter()
             .flatten()
@@ -200,6 +225,9 @@ impl Session {
         // Pause there, and tell the parts that were waiting. Several can wait for the same moment.
         self.bench.playhead.play_to_moment(stop);
         self.bench.playhead.pause();
+        if self.episode().is_some() {
+            self.update_screening();
+        }
         if let Some(screening) = &mut self.reading.screening
             && screening.passage.end() == stop
         {

@@ -9,6 +9,7 @@ use raft_sim::Moment;
 
 use super::Session;
 use super::example::ActiveExample;
+use super::first_steps::Goal;
 use super::screening::{Passage, Screening};
 
 #[derive(Debug, Default)]
@@ -39,25 +40,12 @@ impl Reading {
 
     /// Forgets what an action at the `cursor` outdates. `is_pending` says whether a goal is yet to be reached.
     pub(super) fn begin_action(&mut self, action: &Action, cursor: Moment, is_pending: bool) {
-        use Action::*;
-        let stays_in_film = matches!(
-            action,
-            Play | Resume
-                | Pause
-                | TogglePlay
-                | NextLine
-                | PreviousLine
-                | GoToLine(_)
-                | Forward
-                | Backward
-                | SkipToStop
-        );
         let keeps_goals = if action.changes_cluster() {
             action.is_intervention() && !is_pending && self.goals.last() <= Some(&cursor)
         } else {
-            is_pending || stays_in_film || !action.moves_time()
+            is_pending || stays_in_film(action) || !action.moves_time()
         };
-        if action.replaces_cluster() || *action == ReplayToStop {
+        if action.replaces_cluster() || *action == Action::ReplayToStop {
             self.screening = None;
             self.waits = false;
         }
@@ -73,6 +61,15 @@ impl Reading {
             stop: None,
         })
     }
+}
+
+/// Whether an action moves the cursor only along the film that is being shown.
+pub(super) fn stays_in_film(action: &Action) -> bool {
+    use Action::*;
+    matches!(
+        action,
+        Play | Resume | Pause | TogglePlay | NextLine | PreviousLine | GoToLine(_) | Forward | Backward | SkipToStop
+    )
 }
 
 impl Session {
@@ -110,21 +107,32 @@ impl Session {
     }
 
     fn plan_screening(&self, passage: Passage, old: Option<&Screening>) -> Screening {
-        let no_outline = Outline::default();
+        let unscripted = Outline {
+            explains_write: self
+                .episode()
+                .is_some_and(|episode| matches!(episode.goal, Goal::Commit)),
+            ..Outline::default()
+        };
         let outline = self.example.open().and_then(|open| match passage.stop {
             Some(stop) => open.outline(stop),
             None => open.next_outline(self.timeline()),
         });
         let audience = (self.watched_layers, self.locale);
-        let mut screening = Screening::new(passage, outline.unwrap_or(&no_outline), audience, self.timeline());
+        let mut screening = Screening::new(passage, outline.unwrap_or(&unscripted), audience, self.timeline());
         if let Some(old) = old {
             screening.keep_place_of(old);
         }
         screening
     }
 
-    /// The way to the goal, unless the example is heading for a caption instead.
+    /// The episode, or else the way to the goal, unless the example is heading for a caption instead.
     fn passage(&self) -> Option<Passage> {
+        if let Some(episode) = self.episode() {
+            return Some(Passage {
+                bounds: vec![episode.from, episode.to],
+                stop: None,
+            });
+        }
         let cursor = self.timeline().moment();
         let shown = self.reading.screening.as_ref();
         let to_goal = self
@@ -175,7 +183,7 @@ impl Session {
             were_shown: screening.was_shown || !screening.is_over(),
             are_steppable: self.steppable_screening().is_some(),
             wait_for_reader: self.waits_for_reader(),
-            lead_to_goal: screening.passage.stop.is_none(),
+            lead_to_goal: screening.passage.stop.is_none() && self.episode().is_none(),
         })
     }
 
@@ -243,6 +251,7 @@ impl Session {
 
     /// Going forward plays through the events, so that the embedding page hears of each.
     fn move_in_film(&mut self, moment: Moment) {
+        let moment = self.episode().map_or(moment, |episode| moment.max(episode.acted));
         let playhead = &mut self.bench.playhead;
         if moment < playhead.timeline().moment() {
             playhead.jump_to(moment);

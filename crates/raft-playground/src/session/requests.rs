@@ -33,15 +33,26 @@ impl<'a> Requests<'a> {
         self.write(&key, &value)
     }
 
-    /// The read button's request: a lease read if leases are enabled, and otherwise a ReadIndex read.
+    /// The read button's request.
     pub(crate) fn read_next(&self) -> Command {
+        self.read(&self.next_read(), None, false)
+    }
+
+    /// A read that is not local uses the leader's lease if leases are enabled, and ReadIndex otherwise.
+    pub(crate) fn read(&self, key: &str, server: Option<NodeId>, is_local: bool) -> Command {
         let has_leases = self.timeline.world().settings().lease_drift_ppm_max.is_some();
-        let mode = if has_leases {
+        let mode = if is_local {
+            ReadMode::Local
+        } else if has_leases {
             ReadMode::Lease
         } else {
             ReadMode::ReadIndex
         };
-        self.to_leader(Command::read(self.least_busy_client(), self.next_read(), mode))
+        let read = Command::read(self.least_busy_client(), key, mode);
+        match server {
+            Some(server) => read.to(server),
+            None => self.to_leader(read),
+        }
     }
 
     /// Reads from a given server, if possible a key for which that server has a value.

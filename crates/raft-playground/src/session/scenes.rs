@@ -40,6 +40,12 @@ impl Session {
                 .bench
                 .first_steps
                 .update_ticks_and_list(&ring.situation, playhead.timeline()),
+            told: self.told(),
+            random_faults: self
+                .bench
+                .random_faults
+                .as_ref()
+                .map(|faults| faults.counts(playhead.timeline())),
             next_write: self.requests().next_write(),
             next_read: self.requests().next_read(),
             example: open_example.map(|example| example.view(playhead, wrote_too_early)),
@@ -113,6 +119,8 @@ impl Session {
             branch_list: None,
             sequence: None,
             first_steps: Default::default(),
+            told: None,
+            random_faults: None,
             next_write: Default::default(),
             next_read: String::new(),
             example: None,

@@ -65,7 +65,8 @@ impl Screening {
         let (layers, locale) = audience;
         let mut copy = timeline.clone();
         copy.seek(passage.bounds[0]);
-        let footage = scout::look_ahead(&copy, UserActions::default(), Some(passage.end().at.0));
+        let mut footage = scout::look_ahead(&copy, UserActions::default(), Some(passage.end().at.0));
+        footage.follows_commit &= !outline.explains_write;
         let film = film_of(&footage, &passage.bounds, outline, layers, locale);
         Screening {
             passage,

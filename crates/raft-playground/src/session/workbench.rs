@@ -27,6 +27,7 @@ use super::announcer::LastAction;
 use super::first_steps::FirstSteps;
 use super::opening;
 use super::playhead::Playhead;
+use super::random_faults::{self, RandomFaults};
 use super::scene_cache::SceneCache;
 use super::selection::Selected;
 use super::sequence_panel::SequencePanel;
@@ -47,6 +48,7 @@ pub(crate) struct Workbench {
     pub(crate) sequence_panel: SequencePanel,
     pub(crate) undo_stack: UndoStack,
     pub(crate) first_steps: FirstSteps,
+    pub(crate) random_faults: Option<RandomFaults>,
     pub(crate) scenes: SceneCache,
 }
 
@@ -78,6 +80,7 @@ impl Workbench {
             sequence_panel: SequencePanel::default(),
             undo_stack: UndoStack::default(),
             first_steps: FirstSteps::default(),
+            random_faults: None,
             scenes: SceneCache::default(),
         }
     }
@@ -107,6 +110,11 @@ impl Workbench {
     /// Must be called before an action is carried out. The commands that the action records are undone together.
     pub(crate) fn begin_action(&mut self, action: &Action) {
         self.undo_stack.begin();
+
+        // An example's steps are not to be disturbed.
+        if matches!(action, Action::GoToStop(_) | Action::GoToMoment(_)) {
+            self.random_faults = None;
+        }
 
         // A seek leaves the story (the list of past events) incomplete, to keep dragging the slider fast. Any other
         // action completes it first.
@@ -202,6 +210,25 @@ impl Workbench {
 impl Workbench {
     /// Records a command at the cursor so that it can be undone. In the past, this begins a new branch.
     pub(crate) fn record(&mut self, command: Command) {
+        self.first_steps.before_command(&command, self.playhead.timeline());
+        self.add_to_history(command);
+    }
+
+    /// Records the random faults' next command, which counts toward none of the first steps. They end when there is
+    /// none.
+    pub(crate) fn take_random_turn(&mut self) {
+        let Some(command) = random_faults::choose(self.timeline()) else {
+            self.random_faults = None;
+            return;
+        };
+        self.undo_stack.begin();
+        self.add_to_history(command);
+        if let Some(faults) = &mut self.random_faults {
+            faults.add_turn(self.playhead.timeline());
+        }
+    }
+
+    fn add_to_history(&mut self, command: Command) {
         // Drop the opening's write if it is still to come. It would otherwise leave a branch that the user has never
         // seen.
         if opening::is_untouched(self.timeline().recording()) && self.timeline().moment() == self.timeline().end() {
@@ -213,7 +240,6 @@ impl Workbench {
         self.sequence_panel.forget_after(self.world().steps());
         self.selected.forget_future(self.playhead.timeline());
 
-        self.first_steps.before_command(&command, self.playhead.timeline());
         self.undo_stack.record(command, &mut self.playhead);
     }
 
@@ -280,6 +306,7 @@ impl Workbench {
 
     /// Shows another cluster and returns the old timeline. The selection and the undo stack are left to the caller.
     fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
+        self.random_faults = None;
         self.invalidate_history_views();
         self.sequence_panel.history_changed();
         self.playhead.replace_timeline(timeline)
@@ -288,5 +315,8 @@ impl Workbench {
     fn invalidate_history_views(&mut self) {
         self.time_view.history_changed();
         self.scenes.history_changed();
+        if let Some(faults) = &mut self.random_faults {
+            faults.reschedule();
+        }
     }
 }

@@ -81,6 +81,9 @@ struct Request {
     operation: Operation,
     attempts: Vec<Attempt>,
     answer: Option<kv::Answer>,
+    is_stale: bool,
+    /// How many requests had begun when this one was answered.
+    begun_by_answer: usize,
 }
 
 /// One sending of a request to a server.
@@ -155,8 +158,18 @@ impl Oracle {
                 operation,
                 attempts: Vec::new(),
                 answer: None,
+                is_stale: false,
+                begun_by_answer: 0,
             }),
-            EventKind::Returned { client, answer, .. } => self.request_mut(client).answer = Some(answer),
+            EventKind::Returned {
+                client, answer, stale, ..
+            } => {
+                let begun = self.requests.len();
+                let request = self.request_mut(client);
+                request.answer = Some(answer);
+                request.is_stale = stale;
+                request.begun_by_answer = begun;
+            }
             EventKind::Asked { client, to, .. } => self.request_mut(client).attempts.push(Attempt {
                 server: to,
                 refusal: None,

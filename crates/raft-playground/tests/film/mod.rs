@@ -2,8 +2,10 @@
 //! prints each step's lines and the timings.
 
 mod causes;
+mod first_steps;
 mod lines;
 mod passages;
+mod random_faults;
 mod reader;
 mod viewer;
 

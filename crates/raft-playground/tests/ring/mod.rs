@@ -4,6 +4,7 @@ mod layers;
 mod links;
 mod partitions;
 mod reads;
+mod request_draft;
 mod servers;
 mod signs;
 

@@ -71,7 +71,7 @@ fn impossible_actions_are_ignored() {
         Action::Toggle { server: 6 },
         Action::Select(Selection::Server(6)),
         Action::WriteTo {
-            server: 6,
+            server: Some(6),
             key: "x".into(),
             value: "1".into(),
         },

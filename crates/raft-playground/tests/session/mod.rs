@@ -2,6 +2,7 @@
 
 mod actions;
 mod branches;
+mod cluster_menu;
 mod elections;
 mod playback;
 mod scenes;

@@ -63,7 +63,7 @@ fn run_with_faults(config: Config, seed: u64, used_texts: &mut BTreeSet<String>)
         // Every fourth action is a write. The others crash the server, or restart it if it is down.
         match step % 4 {
             0 => session.update(Action::WriteTo {
-                server,
+                server: Some(server),
                 key: "w".into(),
                 value: step.to_string().into(),
             }),

@@ -89,7 +89,7 @@ fn a_follower_redirects_a_write() {
     let leader = scene.leader.unwrap();
     let follower = leader % 5 + 1;
     session.update(Action::WriteTo {
-        server: follower,
+        server: Some(follower),
         key: "x".into(),
         value: "1".into(),
     });

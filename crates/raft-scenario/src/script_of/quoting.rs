@@ -2,14 +2,32 @@
 
 use crate::spelling::char_in_ascii;
 
-/// A key or a value, in quotation marks unless it is a plain word. "no" is quoted too, because it is a keyword in
-/// "if no x". Line breaks and quotation marks cannot be quoted, so they become underscores.
+/// The words that have a meaning of their own in a key's place, as in "if no x" and "read from S1 x".
+const KEYWORDS: [&str; 6] = ["no", "locally", "by", "to", "on", "from"];
+
+/// A key or a value, in quotation marks unless it is a plain word. Characters that cannot be quoted become
+/// underscores.
 pub(super) fn quote_if_needed(text: &str) -> String {
-    if !text.is_empty() && text.chars().all(char::is_alphanumeric) && !text.eq_ignore_ascii_case("no") {
+    // The parser converts a single full-width word to ASCII, except between single quotation marks.
+    let is_converted = text.chars().any(|char| char_in_ascii(char) != char);
+    if is_converted
+        && text
+            .chars()
+            .map(char_in_ascii)
+            .all(|char| char.is_alphanumeric() || "_-".contains(char))
+    {
+        return format!("'{text}'");
+    }
+    let is_keyword = KEYWORDS.iter().any(|keyword| text.eq_ignore_ascii_case(keyword));
+    if !text.is_empty() && text.chars().all(char::is_alphanumeric) && !is_keyword {
         return text.to_string();
     }
-    let is_forbidden = |char| is_line_break(char) || char_in_ascii(char) == '"';
-    format!("\"{}\"", text.replace(is_forbidden, "_"))
+    format!("\"{}\"", text.replace(|char| !is_quotable(char), "_"))
+}
+
+/// Whether a key or a value in a script can contain this character: all can but line breaks and double quotation marks.
+pub fn is_quotable(char: char) -> bool {
+    !is_line_break(char) && char_in_ascii(char) != '"'
 }
 
 pub(super) fn is_line_break(char: char) -> bool {

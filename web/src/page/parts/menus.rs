@@ -4,12 +4,16 @@
 
 use std::rc::Rc;
 
+use raft_playground::model::PartSet;
+use raft_playground::model::example::{ExampleKind, OpenExample};
 use raft_playground::model::practice::AttemptResult;
 
 use super::Page;
 use super::guide::read_solved_puzzles;
 use crate::guide::hand_in;
-use crate::menus::{actions, examples, help, lesson_menu, menu, partition_menu, rules, settings_panel, share};
+use crate::menus::{
+    actions, conditions, examples, help, lesson_menu, menu, partition_menu, rules, settings_panel, share,
+};
 use crate::ui::Part;
 
 pub(crate) fn examples(page: &Page) -> Part {
@@ -70,6 +74,8 @@ fn settings_props(page: &Page) -> settings_panel::Props {
         cluster: page.scene.cluster.clone(),
         settings: page.scene.settings.clone(),
         practice: page.scene.practice.clone(),
+        has_random_faults: page.scene.random_faults.is_some(),
+        has_task: has_task(page),
         ui: page.ui.clone(),
     }
 }
@@ -100,4 +106,28 @@ pub(crate) fn hand_in_form(page: &Page) -> Option<Part> {
     let hand_in = page.panels.hand_in(page.scene)?;
     let props = (hand_in, page.panels.share_status.clone(), page.ui.clone());
     Some(Part::new(hand_in::form, props))
+}
+
+/// The stage's notices. Examples, puzzles and the text around a figure describe their own conditions.
+pub(crate) fn conditions(page: &Page) -> Part {
+    let scene = page.scene;
+    let is_scripted = has_task(page) || scene.example.as_ref().is_some_and(OpenExample::is_followed);
+    if scene.trace.is_some() || is_scripted || page.appearance.show != PartSet::ALL {
+        return Part::default();
+    }
+    let props = conditions::Props {
+        degradation: scene.cluster.degradation.clone(),
+        random_faults: scene.random_faults,
+        has_violation: scene.properties.iter().any(|property| property.violation.is_some()),
+        key_height_px: page.picture.key_height_px(),
+        is_readonly: page.appearance.is_readonly,
+        ui: page.ui.clone(),
+    };
+    Part::new(conditions::view, props)
+}
+
+/// Whether a puzzle or the tour is open.
+fn has_task(page: &Page) -> bool {
+    let open = page.scene.example.as_ref();
+    open.is_some_and(|open| open.kind != ExampleKind::Plain)
 }

@@ -82,10 +82,12 @@ impl<'a> Limits<'a> {
         }
     }
 
-    /// The forbidden actions in the selected server's menu and in the details panel, each with the reason.
+    /// The forbidden actions in the selected server's menu, the Cluster menu and the details panel, with the reasons.
     fn forbidden_actions(&self, selected: &Selected) -> Vec<(Action, Text)> {
         let menu_items = selected.marked().into_iter().flat_map(|server| self.menu_items(server));
-        let in_menu = menu_items.map(|item| item.action);
+        let changes = menu::member_changes(self.timeline.world());
+        let removals = changes.remove.into_iter().map(|(_, item)| item);
+        let in_menu = menu_items.chain([changes.add]).chain(removals).map(|item| item.action);
         let in_details = commands_in_details(selected.current()).into_iter().map(Action::Do);
 
         let mut forbidden = Vec::new();

@@ -79,7 +79,10 @@ const STEPS: &[TourStep] = &[
 
 /// Whether an action would spoil the tour: a client that finds no leader retries only much later.
 pub(super) fn is_too_early_for(action: &Action, world: &World) -> bool {
-    let is_request = matches!(action, Action::WriteNext | Action::WriteAndFollow | Action::ReadNext);
+    let is_request = matches!(
+        action,
+        Action::WriteTo { .. } | Action::WriteNext | Action::WriteAndFollow | Action::Read { .. } | Action::ReadNext
+    );
     is_request && world.leader().is_none() && is_majority_up(world)
 }
 

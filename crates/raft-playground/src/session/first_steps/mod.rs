@@ -12,11 +12,10 @@
 //! a summary of the cluster at the cursor, so it does not matter how the user got there. In that summary, a *sound*
 //! leader is one that can commit.
 //!
-//! `plan` turns a stage into the actions of the step's button.
+//! `plan` turns a stage into the actions of the step's button, and `episode` plans the film of what follows.
 
+mod episode;
 mod plan;
-
-use std::mem::{Discriminant, discriminant};
 
 use playground_model::first_steps::{FirstStep, Intervention, Stage};
 use playground_model::situation::{Fate, Leader, Shortage, Situation, Write};
@@ -27,6 +26,8 @@ use raft_core::{Node, Term};
 use raft_sim::{Command, Milestone, MilestoneKind, Server, Timeline};
 
 use super::opening;
+use super::requests::written;
+pub(crate) use episode::{Episode, Goal};
 pub(crate) use plan::Plan;
 
 // A step is identified by its position in the list on the page.
@@ -44,8 +45,13 @@ pub(crate) struct FirstSteps {
     crashed_leader_term: Option<Term>,
     /// The step that the user requested while there was no leader.
     pub(crate) deferred: Option<usize>,
-    /// The stages for which playback has already paused.
-    paused_for: Vec<Discriminant<Stage>>,
+}
+
+/// What the cluster was like before an action.
+pub(crate) struct Before {
+    situation: Situation,
+    /// The current branch, unless the user has changed the past already.
+    first_branch: Option<u64>,
 }
 
 impl FirstSteps {
@@ -61,39 +67,45 @@ impl FirstSteps {
         }
     }
 
-    /// Removes and returns the deferred step, once a sound leader has committed an entry from its own term.
+    /// Removes and returns the deferred step, once there is a leader for it.
     pub(crate) fn take_deferred(&mut self, timeline: &Timeline) -> Option<usize> {
-        let has_committed =
-            |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
-        let step = self.deferred?;
-        let is_ready =
-            leader_node(timeline.world()).is_some_and(has_committed) && situation_at(timeline).sound_leader().is_some();
-        if !is_ready {
-            return None;
-        }
-        self.deferred = None;
-        Some(step)
+        self.deferred
+            .take_if(|_| has_established_leader(&situation_at(timeline), timeline))
     }
 
-    /// Whether playback should pause now, because the cut-off leader has a write and the reader has to act next. Its
-    /// client would soon give up and find the other leader, so that no write would be left to lose. This is true only
-    /// once for each stage, so the reader can still play on.
-    pub(crate) fn take_pause(&mut self, timeline: &Timeline) -> bool {
-        if !has_cuts(timeline.world()) {
-            return false;
+    pub(crate) fn before_action(&self, timeline: &Timeline) -> Before {
+        Before {
+            situation: situation_at(timeline),
+            first_branch: (!self.done[GO_BACK]).then(|| timeline.branch_number()),
+        }
+    }
+
+    /// What an action's commands lead to, if they carry out an instruction that is still open.
+    pub(crate) fn goal_of(&self, commands: &[Command], before: &Before, timeline: &Timeline) -> Option<Goal> {
+        if let Some(left) = before.first_branch.filter(|&left| left != timeline.branch_number()) {
+            return Some(Goal::Branch { left });
         }
         let situation = situation_at(timeline);
-        let (Some(old), Some(new)) = (situation.cut_off_leader(), situation.sound_leader()) else {
-            return false;
-        };
-        let stage = stage_of_split(old, &situation);
-        let is_answered = situation.writes.iter().all(|write| write.asked != Some(new.server));
-        let awaits_reader = old.has_pending_write && is_answered && matches!(stage, Stage::WriteTo(_) | Stage::Heal);
-        let is_new = awaits_reader && !self.paused_for.contains(&discriminant(&stage));
-        if is_new {
-            self.paused_for.push(discriminant(&stage));
+        let writes = commands.iter().any(|command| written(command).is_some());
+        let was_split = before.situation.cut_off_leader().is_some();
+        if situation.cut_off_leader().is_some() {
+            return (!self.done[CUT_LEADER_OFF] && (writes || !was_split)).then_some(Goal::Split);
         }
-        is_new
+        let was_heal_due = self.stage(CUT_LEADER_OFF, &before.situation, timeline) == Stage::Heal;
+        if was_split && (was_heal_due || !self.done[CUT_LEADER_OFF]) && !has_cuts(timeline.world()) {
+            return Goal::repair(&before.situation);
+        }
+        match before.situation.sound_leader() {
+            Some(leader) if situation.down.contains(&leader.server) => {
+                (!self.done[CRASH_LEADER]).then_some(Goal::Election { crashed: leader.server })
+            }
+            leader => (writes && leader.is_some() && !self.done[WRITE]).then_some(Goal::Commit),
+        }
+    }
+
+    /// Whether the user has gone back in time, and has yet to change anything there.
+    pub(crate) fn has_gone_back(&self, timeline: &Timeline) -> bool {
+        !self.done[GO_BACK] && is_in_past(timeline)
     }
 
     /// Updates the ticks, which stay once they are earned, and returns the steps at the cursor.
@@ -148,6 +160,12 @@ impl FirstSteps {
         let awaits_successor = self.crashed_leader_term.is_some() && situation.leaders.is_empty();
         self.deferred == Some(step) || (step == CRASH_LEADER && awaits_successor)
     }
+}
+
+/// Whether a sound leader has committed an entry from its own term.
+pub(super) fn has_established_leader(situation: &Situation, timeline: &Timeline) -> bool {
+    let has_committed = |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
+    situation.sound_leader().is_some() && leader_node(timeline.world()).is_some_and(has_committed)
 }
 
 fn is_in_past(timeline: &Timeline) -> bool {

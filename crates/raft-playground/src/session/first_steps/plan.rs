@@ -46,9 +46,12 @@ impl Plan {
 
     /// Starts a step, or defers it if it needs a leader and no leader can commit.
     fn begin(step: usize, situation: &Situation, timeline: &Timeline) -> Plan {
-        // Once there has been an election, there is a past to change. Rewind to the middle of the history.
+        // Once there has been an election, there is a past to change. Rewind to just before the partition, so that no
+        // earlier step is half done, or else to the middle of the history.
         if step == GO_BACK && elections(timeline).next().is_some() {
-            let us = timeline.end().at.0 / 2;
+            let mut commands = timeline.recording().commands.iter();
+            let partition = commands.rfind(|(_, command)| matches!(command, Command::Partition { .. }));
+            let us = partition.map_or(timeline.end().at.0 / 2, |(moment, _)| moment.at.0.saturating_sub(1));
             return Plan::of([Action::Pause, Action::SeekTo { us }]);
         }
 

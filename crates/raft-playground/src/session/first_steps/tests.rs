@@ -11,7 +11,7 @@ use playground_model::network::Preset;
 use raft_sim::Command;
 
 use super::{CRASH_LEADER, CUT_LEADER_OFF, GO_BACK, STEPS, WRITE};
-use crate::session::{Action, Player, Session};
+use crate::session::{Action, Session};
 
 const FRAME_US: u64 = 16_667;
 
@@ -290,35 +290,4 @@ fn without_a_majority_the_steps_say_what_helps() {
     assert_eq!(stage(&mut session, GO_BACK), Stage::ChangePast(Intervention::Restart));
     session.update(Action::TakeFirstStep(GO_BACK));
     assert!(!matches!(stage(&mut session, CUT_LEADER_OFF), Stage::NoMajority(_)));
-}
-
-#[test]
-fn a_slow_reader_still_sees_the_cut_off_leaders_write_get_lost() {
-    for is_one_by_one in [false, true] {
-        let mut session = Session::new(7);
-        session.show_first_steps(true);
-        advance_us(&mut session, 1_000_000);
-        let old = session.scene().leader.unwrap();
-        session.update(Action::TakeFirstStep(CUT_LEADER_OFF));
-        play_to_next_stage(&mut session, CUT_LEADER_OFF);
-
-        let wait_a_minute = |session: &mut Session| {
-            session.update(Action::Play);
-            (0..600).for_each(|_| session.tick(100_000));
-            assert!(!session.is_playing());
-        };
-        if is_one_by_one {
-            session.update(Action::WriteNextTo { server: old });
-            wait_a_minute(&mut session);
-        }
-        session.update(Action::TakeFirstStep(CUT_LEADER_OFF));
-        wait_a_minute(&mut session);
-
-        assert_eq!(stage(&mut session, CUT_LEADER_OFF), Stage::Heal);
-        let writes = session.scene().situation.writes.clone();
-        let stuck = writes
-            .iter()
-            .filter(|write| write.asked == Some(old) && !write.is_committed());
-        assert_eq!(stuck.count(), 1, "{writes:?}");
-    }
 }

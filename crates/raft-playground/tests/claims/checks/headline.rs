@@ -31,6 +31,8 @@ pub(super) const HEADLINE: Table = &[
     ("keeps_entries", keeps_entries),
     ("reading", reading),
     ("has_read", has_read),
+    ("stale_read", stale_read),
+    ("overlapping_read", overlapping_read),
     // Missing servers.
     ("down", down),
     ("majority_without", majority_without),
@@ -220,6 +222,16 @@ fn reading(oracle: &Oracle, claim: &Claim) -> Conditions {
 /// "The last read of {key} was answered. Reads add nothing to the log."
 fn has_read(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![oracle.has_read_key(claim.word("key"))]
+}
+
+/// "The local read of {key} was stale: its server was behind."
+fn stale_read(oracle: &Oracle, claim: &Claim) -> Conditions {
+    vec![oracle.has_read_stale(claim.word("key"))]
+}
+
+/// "The read overlapped {write}, so it was allowed to miss that write."
+fn overlapping_read(oracle: &Oracle, claim: &Claim) -> Conditions {
+    vec![oracle.has_read_during(claim.word("write"))]
 }
 
 /// "{servers} are down."

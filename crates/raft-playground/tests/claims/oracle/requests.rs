@@ -75,6 +75,23 @@ impl Oracle {
         })
     }
 
+    pub(crate) fn has_read_stale(&self, key: &str) -> bool {
+        self.requests
+            .iter()
+            .any(|request| is_read_of(&request.operation, key) && request.is_stale)
+    }
+
+    /// Whether a read of a write's key overlapped that write, and both have been answered.
+    pub(crate) fn has_read_during(&self, write: &str) -> bool {
+        let mut requests = self.requests.iter().enumerate();
+        requests.any(|(position, request)| {
+            is_write_of(&request.operation, write)
+                && self.requests[..request.begun_by_answer]
+                    .iter()
+                    .any(|read| is_read_of(&read.operation, request.operation.key()) && position < read.begun_by_answer)
+        })
+    }
+
     /// Whether a leader confirmed a read in the last step, and has heard from a majority since that read began.
     pub(crate) fn has_confirmed_read(&self, leader: NodeId) -> bool {
         let confirmed = self.step.iter().rev().find_map(|event| match event.kind {

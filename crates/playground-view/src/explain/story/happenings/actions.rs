@@ -195,7 +195,7 @@ impl StepContext<'_> {
                     },
                 };
                 Happening {
-                    things: vec![words::verbatim(&label::operation(operation))],
+                    things: vec![words::verbatim(&label::brief(&label::operation(operation)))],
                     ..self.between(what, own(client)?, Actor::Server(self.asked_server(client)?.0))
                 }
             }

@@ -1,0 +1,214 @@
+//! An *episode* is what follows one of the first steps' instructions: a passage, and the sentence on which it ends.
+//!
+//! Its end is found by playing a copy of the history, and the sentence is worded from the cluster there. If the goal is
+//! not met soon, or a guarantee is violated on the way, there is no episode and playback goes on as in free play.
+
+use playground_model::first_steps::Stage;
+use playground_model::situation::{Fate, Situation, Write};
+use playground_text::{Text, first_steps as words, story};
+use playground_view::queries::leader_node;
+use playground_view::situation::situation_at;
+use raft_core::Node;
+use raft_sim::{Command, MilestoneKind, Moment, Timeline};
+
+use super::{has_established_leader, stage_of_split};
+
+/// How far to search for an episode's end: in the longest election timeouts, and in simulation steps.
+const TIMEOUTS_MAX: u64 = 6;
+const STEPS_MAX: u64 = 2_000;
+/// How many moments to try for the pause before Heal. In a quiet cluster, they cover a heartbeat interval.
+const PAUSES_MAX: usize = 30;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Episode {
+    pub(crate) goal: Goal,
+    /// The moment before the reader's commands.
+    pub(crate) from: Moment,
+    /// The moment after them. The film never goes back further, because a click there would change the past.
+    pub(crate) acted: Moment,
+    pub(crate) to: Moment,
+    pub(crate) conclusion: Text,
+    /// The write that is in no log at the end, and that its client will send again.
+    pub(crate) lost: Option<Write>,
+}
+
+/// What an episode leads to.
+#[derive(Clone, Debug)]
+pub(crate) enum Goal {
+    /// The leader that has crashed has a successor.
+    Election { crashed: u64 },
+    /// The reader's writes are answered and applied.
+    Commit,
+    /// Two servers lead, and every write has got as far as it can.
+    Split,
+    /// The leader that was cut off has stepped down, and the logs agree again.
+    Repair {
+        old: u64,
+        stuck: Option<Write>,
+        committed: Option<Write>,
+    },
+    /// A write that was lost is answered after all.
+    Retry(Write),
+    /// The cluster has settled after a change to the past, which has left this branch.
+    Branch { left: u64 },
+}
+
+impl Episode {
+    /// Plans the way from the cursor to a goal.
+    pub(crate) fn new(goal: Goal, from: Moment, timeline: &Timeline) -> Option<Episode> {
+        let mut copy = timeline.fork();
+        let world = timeline.world();
+        let deadline = world
+            .now()
+            .after_us(TIMEOUTS_MAX * world.settings().election_timeout_us_max);
+        loop {
+            let mut milestones = copy.milestones().iter();
+            if milestones.any(|milestone| milestone.kind == MilestoneKind::Violated) {
+                return None;
+            }
+            let situation = situation_at(&copy);
+            if let Some(conclusion) = goal.conclusion(&situation, &copy) {
+                let pause = match goal {
+                    Goal::Split => pause_before_heal(&situation, &copy),
+                    _ => None,
+                };
+                return Some(Episode {
+                    lost: goal.lost_write(&situation).cloned(),
+                    goal,
+                    from,
+                    acted: timeline.moment(),
+                    to: pause.unwrap_or(copy.moment()),
+                    conclusion,
+                });
+            }
+            if copy.next_step_at()? > deadline || copy.world().steps() > world.steps() + STEPS_MAX {
+                return None;
+            }
+            copy.step_forward();
+        }
+    }
+}
+
+/// The first moment at which Heal would overwrite the stuck write before its retry arrives. That depends on whose
+/// heartbeat is due first.
+fn pause_before_heal(situation: &Situation, timeline: &Timeline) -> Option<Moment> {
+    if stage_of_split(situation.cut_off_leader()?, situation) != Stage::Heal {
+        return None;
+    }
+    let mut copy = timeline.fork();
+    for _ in 0..PAUSES_MAX {
+        let goal = Goal::repair(&situation_at(&copy))?;
+        let mut healed = copy.fork();
+        healed.record(Command::HealAll);
+        if Episode::new(goal, copy.moment(), &healed)?.lost.is_some() {
+            return Some(copy.moment());
+        }
+        copy.step_forward();
+    }
+    None
+}
+
+impl Goal {
+    /// The goal of healing a network with two leaders.
+    pub(super) fn repair(split: &Situation) -> Option<Goal> {
+        Some(Goal::Repair {
+            old: split.cut_off_leader()?.server,
+            stuck: stuck_write(split).cloned(),
+            committed: committed_in(split.sound_leader()?.term, split).cloned(),
+        })
+    }
+
+    /// What the reader has seen; `None` until the goal is met.
+    fn conclusion(&self, situation: &Situation, timeline: &Timeline) -> Option<Text> {
+        let is_answered = situation.writes.iter().all(|write| write.asked.is_none());
+        let is_established = has_established_leader(situation, timeline);
+        match self {
+            &Goal::Branch { left } => {
+                let is_settled = is_established && is_answered || situation.shortage.is_some();
+                is_settled.then(|| words::branched(timeline.branch_number(), left))
+            }
+            _ if !is_established => None,
+            &Goal::Election { crashed } => {
+                let new = situation.sound_leader()?.server;
+                (new != crashed).then(|| words::replaced(crashed, new))
+            }
+            Goal::Commit | Goal::Retry(_) if !is_answered || !is_commit_known(situation, timeline) => None,
+            Goal::Commit => {
+                let label = &situation.writes.last()?.label;
+                Some(match &situation.down[..] {
+                    [] => words::committed(label),
+                    down => words::committed_without(label, down.iter().copied().map(story::server).collect()),
+                })
+            }
+            Goal::Retry(write) => Some(words::retried(&write.label, situation.sound_leader()?.server)),
+            Goal::Split => conclude_split(situation),
+            Goal::Repair { old, committed, .. } => {
+                let new = situation.sound_leader()?.server;
+                if new == *old || situation.down.contains(old) || !are_logs_repaired(timeline) {
+                    return None;
+                }
+                Some(match (committed, self.lost_write(situation)) {
+                    (Some(kept), Some(lost)) => words::survived_and_lost(*old, &lost.label, &kept.label),
+                    (None, Some(lost)) => words::lost(*old, &lost.label),
+                    (_, None) => words::stepped_down(*old, new),
+                })
+            }
+        }
+    }
+
+    fn lost_write<'a>(&self, situation: &'a Situation) -> Option<&'a Write> {
+        let Goal::Repair { stuck: Some(stuck), .. } = self else {
+            return None;
+        };
+        let write = situation.writes.iter().find(|write| write.command == stuck.command)?;
+        matches!(write.fate, Fate::InNoLog | Fate::Sent { .. }).then_some(write)
+    }
+}
+
+fn conclude_split(situation: &Situation) -> Option<Text> {
+    let (old, new) = (situation.cut_off_leader()?, situation.sound_leader()?);
+    let has_landed = |write: &Write| match write.fate {
+        Fate::Stuck { copies, .. } => copies >= old.reached,
+        _ => write.asked.is_none(),
+    };
+    if !situation.writes.iter().all(has_landed) {
+        return None;
+    }
+    Some(match (committed_in(new.term, situation), stuck_write(situation)) {
+        (None, None) => words::two_leaders(new.server, old.server),
+        (Some(committed), None) => words::new_commits(new.server, &committed.label),
+        (None, Some(stuck)) => words::old_is_stuck(old.server, &stuck.label, old.reached, old.voters),
+        (Some(committed), Some(stuck)) => {
+            words::only_new_commits(new.server, &committed.label, old.server, &stuck.label)
+        }
+    })
+}
+
+fn stuck_write(situation: &Situation) -> Option<&Write> {
+    let mut writes = situation.writes.iter();
+    writes.rfind(|write| matches!(write.fate, Fate::Stuck { .. }))
+}
+
+fn committed_in(term: u64, situation: &Situation) -> Option<&Write> {
+    let mut writes = situation.writes.iter();
+    writes.rfind(|write| matches!(write.fate, Fate::Committed { entry: Some((_, own)), .. } if own == term))
+}
+
+/// Whether the servers that the leader reaches have its commit index.
+fn is_commit_known(situation: &Situation, timeline: &Timeline) -> bool {
+    let world = timeline.world();
+    let commit_index = leader_node(world).map(Node::commit_index);
+    let informed = world
+        .running_nodes()
+        .filter(|node| Some(node.commit_index()) == commit_index);
+    Some(informed.count() as u64) >= situation.sound_leader().map(|leader| leader.reached)
+}
+
+/// Whether every running server has saved the leader's last committed entry, and so all before it.
+fn are_logs_repaired(timeline: &Timeline) -> bool {
+    let world = timeline.world();
+    leader_node(world).is_some_and(|leader| {
+        let mut running = world.servers().iter().filter(|server| server.node().is_some());
+        running.all(|server| server.disk().stable().log.term_at(leader.commit_index()) == Some(leader.current_term()))
+    })
+}
