@@ -82,5 +82,5 @@ fn an_examples_caption_is_replaced_at_the_next_event() {
         .iter()
         .position(|line| line.starts_with("The vote is split"))
         .expect("a stop");
-    assert!(lines[split_vote + 1].contains("term 2"), "{lines:?}");
+    assert!(lines[split_vote + 1].starts_with("Nobody wins term 1"), "{lines:?}");
 }

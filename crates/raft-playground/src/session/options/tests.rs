@@ -100,13 +100,13 @@ fn options_that_cannot_be_read_are_explained() {
             "loss",
             "110",
             "“110” is not a valid percentage for “Packet loss”: use a number up to 100.",
-            "“110”不是“丢失”的有效比例：应为 0 到 100 之间的百分数。",
+            "“110”不是“丢包率”的有效比例：应为 0 到 100 之间的百分数。",
         ),
         (
             "disk-write",
             "1e3",
             "“1e3” is not a valid value for “Disk write”: use a number of milliseconds up to 1000.",
-            "“1e3”不是“最长写盘时间”的有效值：应为不超过 1000 的毫秒数。",
+            "“1e3”不是“写盘耗时”的有效值：应为不超过 1000 的毫秒数。",
         ),
         (
             "snapshot-every",
