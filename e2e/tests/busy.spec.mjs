@@ -84,6 +84,15 @@ test("a reload keeps the cluster although the URL changed after it began", async
   expect(await crashedServers(playground)).toEqual([2]);
 });
 
+test("a reload keeps the visit although the example moved on as it began", async ({ page }) => {
+  // With reduced motion, Back goes to the previous step, which has another URL.
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const playground = await Playground.openPaused(page, "index.html#example=partition&step=2");
+  await playground.button(t("examples.back")).evaluate((back) => addEventListener("beforeunload", () => back.click()));
+  await reload(page, playground);
+  await expect.poll(() => playground.snapshot()).toMatchObject({ example: { step: 1 } });
+});
+
 test("a second reload keeps a long history that the first is still replaying", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=200");
   await playground.call("seek", 20_000_000);

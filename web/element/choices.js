@@ -98,8 +98,18 @@ function removeFailureTable({ searchParams }) {
   if (searchParams.has("failure-table")) searchParams.delete("failure-table");
 }
 
+const FORMER_URLS_MAX = 4;
+/**
+ * The page's last few URLs before the current one, newest first.
+ * @type {string[]}
+ */
+export const formerUrls = [];
+
 /** @param {URL} address */
 function replaceAddress(address) {
   // Safari limits how often the address can be replaced.
-  if (address.href !== location.href) history.replaceState(history.state, "", address);
+  if (address.href === location.href) return;
+  formerUrls.unshift(location.href);
+  formerUrls.splice(FORMER_URLS_MAX);
+  history.replaceState(history.state, "", address);
 }

@@ -1,6 +1,7 @@
 // Keeps the full page's state, its "visit", in the tab's storage, and restores it after a reload. The visit is saved
 // after each action, because neither a program that has stopped nor a tab that has crashed can save it any more.
 
+import { formerUrls } from "./choices.js";
 import { entryName, storedVisit, storeVisit } from "./history.js";
 import { stopProgram } from "./program.js";
 
@@ -9,6 +10,9 @@ import { stopProgram } from "./program.js";
 // The name of the history entry that the latest saved visit belongs to. The URL is only a fallback for the name,
 // because a playing example can change the URL after a reload has begun.
 const LEFT_AT_KEY = "raft-playground-left-at";
+// The URLs that the page had shortly before it was left, one per line. If the URL changes after a reload has begun,
+// Chromium loads the former one and drops the entry's name.
+const FORMER_URLS_KEY = "raft-playground-former-urls";
 // The page's URL, from the first action until the page is left. A crash leaves it behind, but can lose the history
 // entry's name.
 const OPEN_AT_KEY = "raft-playground-open-at";
@@ -97,6 +101,7 @@ export function keepSavingVisit(instance) {
   });
   addEventListener("pagehide", () => {
     save();
+    write(FORMER_URLS_KEY, formerUrls.join("\n"));
     write(OPEN_AT_KEY, null);
     write(RESTORING_KEY, null);
   });
@@ -112,8 +117,9 @@ export function restoreVisit({ playground }, arrivalUrl) {
   const hasReturned = navigation?.type !== "navigate";
   const leftAt = read(LEFT_AT_KEY);
   const crashedAt = read(OPEN_AT_KEY);
+  const reloadsFormerUrl = navigation?.type === "reload" && read(FORMER_URLS_KEY)?.split("\n").includes(arrivalUrl);
   // Older releases always stored the URL.
-  const isLatestEntry = hasReturned && (leftAt === entryName() || leftAt === arrivalUrl);
+  const isLatestEntry = hasReturned && leftAt && (leftAt === entryName() || leftAt === arrivalUrl || reloadsFormerUrl);
   // An older history entry has a visit of its own, which `history.js` has kept.
   const olderVisit = hasReturned && !isLatestEntry ? storedVisit() : "";
   const hasCrashed = Boolean(crashedAt) && (hasReturned || crashedAt === arrivalUrl);
