@@ -88,9 +88,11 @@ fn scenarios_of_later_releases_keep_their_histories() {
         assert_eq!(played.scenario_count, 109, "{release}");
         assert_eq!(played.changed, CORRECTED, "{release}");
     }
-    let played = play_release("49de3b65");
-    assert_eq!(played.scenario_count, 109);
-    assert_eq!(played.changed, [""; 0]);
+    for release in ["49de3b65", "242bdbc0"] {
+        let played = play_release(release);
+        assert_eq!(played.scenario_count, 109, "{release}");
+        assert_eq!(played.changed, [""; 0], "{release}");
+    }
 }
 
 /// Judges whether the moves in `solution` meet the goals of `puzzle`, at the latest a second after the solution ends.
@@ -108,7 +110,7 @@ fn judge_solution(puzzle: &Play, solution: &Play) -> Verdict {
 #[test]
 fn released_solutions_solve_the_current_puzzles() {
     let mut count = 0;
-    let releases = ["129c5561", "f6458532", "f585d304", "b27cf527", "49de3b65"];
+    let releases = ["129c5561", "f6458532", "f585d304", "b27cf527", "49de3b65", "242bdbc0"];
     for ReleasedScenario { name, text, .. } in releases.into_iter().flat_map(read_release) {
         let released = Scenario::parse(&text).unwrap();
         let name = name.rsplit('/').next().unwrap().trim_end_matches(".raft");
