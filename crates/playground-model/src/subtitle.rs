@@ -1,14 +1,18 @@
 //! The line that says what is happening during playback.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use playground_text::Text;
+use raft_sim::Moment;
 
 use super::{Actor, Highlight, MessageView, Target};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Subtitle {
     pub text: Text,
+    /// From just before the first event that the line tells of until just after the last.
+    pub span: Range<Moment>,
     /// Whether the cluster has moved on from what the line says.
     pub is_past: bool,
     /// What the reader should look at. `None` if the line is past, or if nothing in the picture should recede.

@@ -30,8 +30,10 @@ crate::texts! {
     resumes(who: List) = "{who} {who|resumes|resume}.", "{who} 恢复运行。";
     disk_stalls(who: List) = "{who} can no longer write to {who|its disk|their disks}.", "{who} 的磁盘卡住了。";
     disk_resumes(who: List) = "{who} can write to {who|its disk|their disks} again.", "{who} 的磁盘恢复写入。";
-    clock_jumps_forward(who: List, us) = "The clock on {who} jumps forward by {us:ms} ms.", "{who} 的时钟被拨快 {us:ms} ms。";
-    clock_jumps_back(who: List, us) = "The clock on {who} jumps back by {us:ms} ms.", "{who} 的时钟被拨慢 {us:ms} ms。";
+    clock_jumps_forward(who: List, us) = "The {who|clock|clocks} on {who} {who|jumps|jump} forward by {us:ms} ms.",
+        "{who} 的时钟被拨快 {us:ms} ms。";
+    clock_jumps_back(who: List, us) = "The {who|clock|clocks} on {who} {who|jumps|jump} back by {us:ms} ms.",
+        "{who} 的时钟被拨慢 {us:ms} ms。";
     is_asked(who: List, request: Text) = "{who} is asked to {request}.", "{who} 收到请求：{request}。";
     refuses(who: List, request: Text) = "{who} refuses to {request}.", "{who} 拒绝{request}。";
     refuses_because(who: List, request: Text, reason: Text) = "{who} refuses to {request}: {reason}.",
@@ -57,9 +59,10 @@ crate::texts! {
     link_takes(who: List, whom: List, time: Text) = "Messages from {who} to {whom} now take {time}.", "{who} 发往 {whom} 的消息现在要走 {time}。";
     are_lost(who: List, whom: List) = "Messages from {who} to {whom} are lost.", "{who} 发给 {whom} 的消息丢失。";
     is_lost(who: List, whom: List) = "A message from {who} to {whom} is lost.", "{who} 发给 {whom} 的一条消息丢失。";
-    is_delayed(who: List, whom: List) = "The network delays {who|a message|messages} from {who} to {whom}.", "{who} 发给 {whom} 的消息被延迟。";
-    is_duplicated(who: List, whom: List) = "The network duplicates {who|a message|messages} from {who} to {whom}.",
-        "{who} 发给 {whom} 的消息多出一份。";
+    is_delayed(who: List, whom: List) = "The network delays a message from {who} to {whom}.", "{who} 发给 {whom} 的一条消息被延迟。";
+    are_delayed(who: List, whom: List) = "The network delays messages from {who} to {whom}.", "{who} 发给 {whom} 的消息被延迟。";
+    is_duplicated(who: List, whom: List) = "The network duplicates a message from {who} to {whom}.", "{who} 发给 {whom} 的消息多出一份。";
+    are_duplicated(who: List, whom: List) = "The network duplicates messages from {who} to {whom}.", "{who} 发给 {whom} 的消息各多出一份。";
     options_on(things: List) = "The {things|option|options} {things} {things|is|are} switched on.", "开启{things}。";
     options_off(things: List) = "The {things|option|options} {things} {things|is|are} switched off.", "关闭{things}。";
     timeouts_are(time: Text) = "Election timeouts are now {time}.", "选举超时改为 {time}。";
@@ -110,7 +113,7 @@ crate::texts! {
         "{who} 没能当选，在任期 {term} 再试一次。";
     campaigns_after_wait(who: List) = "{who} {who|finishes|finish} waiting and {who|asks|ask} for votes.", "{who} 等待结束，请求投票。";
     campaigns_after_pre_vote(who: List) = "With enough pre-votes, {who} {who|starts|start} a real election.", "{who} 的预投票过半，正式发起选举。";
-    takes_over(who: List) = "{who} is told to take over and asks for votes.", "{who} 受命接任，请求投票。";
+    takes_over(who: List) = "{who} {who|is|are} told to take over and {who|asks|ask} for votes.", "{who} 受命接任，请求投票。";
     asks_for_pre_votes(who: List) = "{who} {who|times|time} out and first {who|asks|ask} for pre-votes.", "{who} 超时，先发起预投票。";
     waits_to_campaign(who: List, term) = "{who} {who|times|time} out, {who|moves|move} to term {term} and {who|waits|wait}.",
         "{who} 超时，进入任期 {term}，开始随机等待。";

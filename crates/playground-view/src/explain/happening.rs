@@ -2,9 +2,11 @@
 //! commit. A film's lines are made of happenings.
 //!
 //! The story has a line for each event, in the past tense. A happening differs in three ways. A step has at most one,
-//! because a picture cannot show half a step. Like ones can be joined, as in "S1 and S2 crash". And it is worded last,
-//! in the present tense (`words`). [`Narrator::happening`](super::story::Narrator::happening) finds them.
+//! because a picture cannot show half a step. Like ones can be joined, as in "S1 and S2 crash" (`joining`). And it is
+//! worded last, in the present tense (`words`).
+//! [`Narrator::happening`](super::story::Narrator::happening) finds them.
 
+mod joining;
 mod links;
 mod words;
 
@@ -386,40 +388,8 @@ impl Happening {
         self.actors().all(|actor| layers.shows_actor(actor)) && needed_layer.is_none_or(|layer| layers.has(layer))
     }
 
-    /// Whether one sentence can tell both without claiming anything that has not happened.
-    pub fn can_join(&self, other: &Happening) -> bool {
-        if let (What::Links(_), What::Links(_)) = (&self.what, &other.what) {
-            return true;
-        }
-        // Each client has its own request, so the two lists grow together.
-        let pairs_things = matches!(self.what, What::Writes | What::ConfirmsWrites);
-        let differences = [
-            self.who != other.who,
-            self.whom != other.whom,
-            self.things != other.things && !pairs_things,
-        ];
-        let has_one_subject = self.what.is_victory()
-            || matches!(
-                self.what,
-                What::StepsDown { .. } | What::Commits(_) | What::Replicates | What::Answers(_)
-            );
-        self.what == other.what
-            && self.violates == other.violates
-            && differences.into_iter().filter(|&differs| differs).count() <= 1
-            && !(has_one_subject && self.who != other.who)
-    }
-
-    /// Adds a later happening for which [`Happening::can_join`] is true.
-    pub fn join(&mut self, later: &Happening) {
-        if let (What::Links(links), What::Links(later_links)) = (&mut self.what, &later.what) {
-            links.add(later_links);
-        }
-        add_missing(&mut self.who, &later.who);
-        add_missing(&mut self.whom, &later.whom);
-        add_missing(&mut self.things, &later.things);
-        add_missing(&mut self.entries, &later.entries);
-        self.who.sort_unstable();
-        self.whom.sort_unstable();
+    pub fn shares_a_thing(&self, other: &Happening) -> bool {
+        self.things.iter().any(|thing| other.things.contains(thing))
     }
 
     /// Everyone that its line names.
@@ -440,13 +410,5 @@ impl Happening {
             Actor::Operator | Actor::Cluster => None,
         });
         actors.chain(self.entries.iter().copied())
-    }
-}
-
-fn add_missing<T: Clone + PartialEq>(list: &mut Vec<T>, more: &[T]) {
-    for item in more {
-        if !list.contains(item) {
-            list.push(item.clone());
-        }
     }
 }

@@ -173,6 +173,7 @@ impl Clip {
     fn beats_of_trace(&mut self, footage: &Footage, ends_at_stop: bool) -> Vec<Beat> {
         let beat = |shot: &Shot| Beat {
             text: beats::verbatim(&shot.text()),
+            span: footage.moment_at(shot.at_us)..footage.moment_at(shot.at_us),
             focus: None,
             weight: Weight::TurningPoint,
             from: footage.moment_at(shot.at_us),

@@ -3,6 +3,7 @@
 //! The lines are the author's (`narration`), or else tell the weightiest happenings (`selection`). This file gives each
 //! line its moments, so that no two beats overlap. How long they take on screen is up to the `Film`.
 
+mod folding;
 mod narration;
 mod selection;
 
@@ -29,6 +30,8 @@ const FLIGHT_GLANCES_MAX: u64 = 5;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Beat {
     pub(crate) text: Text,
+    /// See [`Subtitle::span`](playground_model::Subtitle::span).
+    pub(crate) span: Range<Moment>,
     pub(crate) focus: Option<Focus>,
     pub(crate) weight: Weight,
     /// Where the line appears.
@@ -90,6 +93,7 @@ pub(super) fn of_wait(from: Moment, stop: Moment) -> Option<Beat> {
     let ms = (stop.at.since_us(from.at) + 500) / 1_000;
     (ms > 0).then(|| Beat {
         text: words::time_passes(ms),
+        span: from..stop,
         focus: None,
         weight: Weight::Routine,
         from,
@@ -130,7 +134,7 @@ impl Draft {
     fn of(group: &[&Happening], footage: &Footage, layers: Layers) -> Draft {
         let (first, last) = (group[0], group[group.len() - 1]);
         let mut joined = first.clone();
-        for later in group[1..].iter().filter(|later| later.what.is_like(&first.what)) {
+        for later in group[1..].iter().filter(|later| first.can_join(later)) {
             joined.join(later);
         }
         let commit = group
@@ -201,6 +205,7 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
         let from = distraction.map_or(earliest, |distraction| distraction.moment);
         beats.push(Beat {
             text: draft.text.clone(),
+            span: draft.before..draft.last,
             focus: Some(with_messages_until(&draft.focus, from.at.0..lead.at.0, footage)),
             weight: draft.weight,
             from,

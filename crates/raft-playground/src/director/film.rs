@@ -174,6 +174,7 @@ impl Film {
         let is_past = real_us.cast_signed() >= *past_us;
         Some(Subtitle {
             text: beat.text.clone(),
+            span: beat.span.clone(),
             is_past,
             focus: if real_us < *end_us { beat.focus.clone() } else { None },
         })

@@ -25,6 +25,7 @@ impl Happening {
         let things = self.things.clone();
         let has_terms = layers.has(Layer::Terms);
         let has_commits = layers.has(Layer::Commits);
+        let is_one_link = who.len() == 1 && whom.len() == 1;
         match self.what.clone() {
             What::Crashes => words::crashes(who),
             What::CrashesWhileWriting => words::crashes_while_writing(who),
@@ -57,10 +58,12 @@ impl Happening {
             What::GetsSettings(None) => words::gets_settings(who),
             What::Sets(setting) => headline::news(setting),
 
-            What::IsDropped { .. } if who.len() == 1 && whom.len() == 1 => words::is_lost(who, whom),
+            What::IsDropped { .. } if is_one_link => words::is_lost(who, whom),
             What::IsDropped { .. } | What::AreLost => words::are_lost(who, whom),
-            What::IsDelayed => words::is_delayed(who, whom),
-            What::IsDuplicated => words::is_duplicated(who, whom),
+            What::IsDelayed if is_one_link => words::is_delayed(who, whom),
+            What::IsDelayed => words::are_delayed(who, whom),
+            What::IsDuplicated if is_one_link => words::is_duplicated(who, whom),
+            What::IsDuplicated => words::are_duplicated(who, whom),
 
             What::Writes => words::writes(who, things, whom),
             What::ReplicatesAndCommits => words::replicates_and_commits(who, things),

@@ -7,16 +7,14 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use playground_model::{Actor, Layers};
-use playground_text::Lang;
 use playground_view::explain::happening::{Deed, Happening, Weight, What};
 use raft_sim::Moment;
 
+use super::folding::{Group, fold_writes};
 use crate::director::cue::Footage;
 
 /// Like happenings within this many glances of the first one share its line. Actions must be at the same instant.
 const GROUP_GLANCES: u64 = 2;
-
-type Group<'a> = Vec<&'a Happening>;
 
 /// A group gets a line only while the step has fewer lines than this.
 fn lines_max(weight: Weight) -> usize {
@@ -44,7 +42,7 @@ pub(super) fn main_groups<'a>(
     } else {
         first_commit.map_or(groups.len(), |nth| nth + 1)
     };
-    fold_writes(&mut groups, routine_from);
+    fold_writes(&mut groups, routine_from, &footage.flights);
 
     let awaited_steps: Vec<u64> = awaited_steps.iter().map(|&step| footage.awaited_step(step)).collect();
     let mut ranking: Vec<(Weight, usize)> = (0..groups.len())
@@ -110,56 +108,10 @@ fn begins_chapter(what: &What) -> bool {
     what.is_action() || what.is_victory()
 }
 
-/// Makes one group of each write from `first` on that is committed before anything else of note happens.
-fn fold_writes(groups: &mut Vec<Group>, first: usize) {
-    let is_of_write = |group: &Group| {
-        matches!(
-            group[0].what,
-            What::Replicates | What::Appends(_) | What::Commits(_) | What::CommitsWithNoOp | What::ConfirmsWrites
-        )
-    };
-    for nth in (first..groups.len()).rev() {
-        if !matches!(groups[nth][0].what, What::Writes | What::Replicates) {
-            continue;
-        }
-        let (writes, later) = (&groups[nth], &groups[nth + 1..]);
-        // An overlapping write has been folded already, and may have taken this one's commit along.
-        let is_part = |group: &Group| is_of_write(group) || writes.iter().any(|write| commits(group, write));
-        let count = later
-            .iter()
-            .take_while(|group| is_part(group) || group[0].weight() <= Weight::Detail)
-            .count();
-        let parts: Group = later[..count]
-            .iter()
-            .filter(|group| is_part(group))
-            .flatten()
-            .copied()
-            .collect();
-        if writes.iter().all(|write| commits(&parts, write)) {
-            groups.drain(nth + 1..=nth + count);
-            groups[nth].extend(parts);
-            groups[nth].sort_by_key(|part| part.moment);
-        }
-    }
-}
-
-/// Whether the server that has got a write commits it within a group.
-fn commits(group: &Group, write: &Happening) -> bool {
-    group.iter().any(|commit| {
-        commit.what.commits_writes() && [&write.who, &write.whom].contains(&&commit.who) && share_a_thing(write, commit)
-    })
-}
-
 /// Whether a group deletes entries that no earlier one has deleted elsewhere.
 fn is_new_loss(groups: &[Group], nth: usize) -> bool {
     let is_same = |group: &Group| group[0].deletes_entries() && group[0].things == groups[nth][0].things;
     is_same(&groups[nth]) && !groups[..nth].iter().any(is_same)
-}
-
-/// A request and its entry have different texts, which read the same.
-fn share_a_thing(one: &Happening, other: &Happening) -> bool {
-    let mut names = one.things.iter().map(|thing| thing.text(Lang::En));
-    names.any(|name| other.things.iter().any(|thing| thing.text(Lang::En) == name))
 }
 
 fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage) -> Weight {
@@ -208,10 +160,10 @@ fn cause(groups: &[Group], nth: usize, routine_from: usize) -> Option<usize> {
     let is_cause = |earlier: &&Happening| match earlier.what {
         What::Campaigns { .. } => effect.what.is_victory() && earlier.who == effect.who,
         What::Replicates if nth >= routine_from => false,
-        What::Replicates if effect.what.commits_writes() => share_a_thing(earlier, effect),
+        What::Replicates if effect.what.commits_writes() => earlier.shares_a_thing(effect),
         What::Replicates => matches!(effect.what, What::Without(_, Deed::Commits)) && earlier.who == effect.who,
         What::Commits(_) => {
-            matches!(effect.what, What::ConfirmsWrites | What::Applies) && share_a_thing(earlier, effect)
+            matches!(effect.what, What::ConfirmsWrites | What::Applies) && earlier.shares_a_thing(effect)
         }
         What::AsksForPreVotes => matches!(effect.what, What::AdoptsTerm { .. }) && earlier.who == effect.who,
         What::Retries => effect.what == What::Replicates && earlier.whom == effect.who,

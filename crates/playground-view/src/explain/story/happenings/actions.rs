@@ -195,7 +195,7 @@ impl StepContext<'_> {
                     },
                 };
                 Happening {
-                    things: vec![words::verbatim(&label::brief(&label::operation(operation)))],
+                    things: vec![request_name(&label::operation(operation))],
                     ..self.between(what, own(client)?, Actor::Server(self.asked_server(client)?.0))
                 }
             }
@@ -207,7 +207,7 @@ impl StepContext<'_> {
                 stale,
             } => {
                 let (what, thing) = match AnswerView::of(self.operation(client, serial)?, answer) {
-                    AnswerView::Written(write) => (What::ConfirmsWrites, words::verbatim(&write)),
+                    AnswerView::Written(write) => (What::ConfirmsWrites, request_name(&write)),
                     answer if stale => (What::Answers(Answer::Stale), answer.text()),
                     answer => (What::Answers(Answer::Right), answer.text()),
                 };
@@ -238,6 +238,11 @@ impl StepContext<'_> {
         let (from, to) = self.ends(message)?;
         Some(self.between(what, from, to))
     }
+}
+
+/// A write has the same name as its entry.
+fn request_name(label: &str) -> Text {
+    story::entry(label::brief(label).into())
 }
 
 fn new_timeout(before: &Settings, after: &Settings) -> Option<Text> {

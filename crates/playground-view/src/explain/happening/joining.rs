@@ -1,0 +1,118 @@
+//! Decides which happenings can share a line, as in “S1 and S2 crash”. A line must hold for each name in it, so they may
+//! differ in only one part, and only in one that their kind allows.
+
+use raft_core::Rule;
+
+use super::{Deed, Denial, Happening, What};
+
+/// What a joined line lists.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Part {
+    Who,
+    Whom,
+    Things,
+    /// Clients, and the request of each in the same order.
+    Requests,
+}
+
+impl Happening {
+    /// Whether one sentence can tell both without claiming anything that has not happened.
+    pub fn can_join(&self, other: &Happening) -> bool {
+        if let (What::Links(_), What::Links(_)) = (&self.what, &other.what) {
+            return true;
+        }
+        if self.what != other.what || self.violates != other.violates {
+            return false;
+        }
+        let part = match (
+            self.who != other.who,
+            self.whom != other.whom,
+            self.things != other.things,
+        ) {
+            (false, false, false) => return true,
+            (true, false, false) => Part::Who,
+            (false, true, false) => Part::Whom,
+            (false, false, true) => Part::Things,
+            (true, false, true) if self.what == What::Writes => Part::Requests,
+            (false, true, true) if self.what == What::ConfirmsWrites => Part::Requests,
+            _ => return false,
+        };
+        listable_parts(&self.what).contains(&part)
+    }
+
+    /// Adds a later happening. It [must fit](Happening::can_join) each of those that have been joined so far.
+    pub fn join(&mut self, later: &Happening) {
+        if let (What::Links(links), What::Links(later_links)) = (&mut self.what, &later.what) {
+            links.add(later_links);
+        }
+        add_missing(&mut self.who, &later.who);
+        add_missing(&mut self.whom, &later.whom);
+        add_missing(&mut self.things, &later.things);
+        add_missing(&mut self.entries, &later.entries);
+        if listable_parts(&self.what) != [Part::Requests] {
+            self.who.sort_unstable();
+            self.whom.sort_unstable();
+        }
+    }
+}
+
+/// A kind that is not named here gets a line for each happening.
+fn listable_parts(what: &What) -> &'static [Part] {
+    use Part::*;
+    use What::*;
+    match what {
+        Writes | ConfirmsWrites => &[Requests],
+        Replicates | Commits(_) | SwitchesOptions { .. } | SwitchesRules { .. } => &[Things],
+        Redirects { .. } | TurnsAway | GoesBack { .. } | SendsSnapshot => &[Whom],
+        IsDropped { .. } | AreLost | IsDelayed | IsDuplicated | LinkTakes(_) => &[Who, Whom],
+        Denies(Denial::AlreadyVoted | Denial::Rival | Denial::LeaderAlive) => &[Who, Whom],
+        Appends(_) | Applies => &[Who, Things],
+
+        fault if fault.changes_cluster() => &[Who],
+        ClockJumps { .. } | GetsSettings(_) | Reads { is_local: false } | Retries => &[Who],
+        Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => &[Who],
+        Votes { .. } | Denies(_) | GivesWay | AdoptsTerm { .. } => &[Who],
+        HearsHeartbeat | IgnoresOutsider | IgnoresOldMessage { .. } => &[Who],
+        Overwrites | RejectsOldLeader { .. } | RejectsGap { .. } | RejectsConflict { .. } => &[Who],
+        LearnsRemoval | TakesSnapshot { .. } | InstallsSnapshot { .. } => &[Who],
+        Without(rule, Deed::Campaigns | Deed::Other) if binds_followers(*rule) => &[Who],
+        _ => &[],
+    }
+}
+
+/// Whether several servers can break a rule side by side, as they answer one broadcast or time out together.
+fn binds_followers(rule: Rule) -> bool {
+    use Rule::*;
+    let about_elections = [
+        OneVotePerTerm,
+        RecordOwnVote,
+        PersistVote,
+        LogUpToDate,
+        CompareTermFirst,
+        EqualLogsMayWin,
+        AdoptHigherTerm,
+        RandomizedTimeouts,
+        KeepTimerOnDeniedVote,
+    ];
+    let about_logs = [
+        RefuseLowerTerm,
+        AnswerStaleLeaders,
+        CheckPreviousEntry,
+        TruncateOnlyOnConflict,
+        BoundCommitByMatch,
+        AcknowledgeOnlyTheRequest,
+        PersistBeforeAcknowledge,
+        WriteTermWithEntries,
+        KeepMatchingSuffix,
+        ConfigurationWhenAppended,
+    ];
+    about_elections.contains(&rule) || about_logs.contains(&rule)
+}
+
+fn add_missing<T: Clone + PartialEq>(list: &mut Vec<T>, more: &[T]) {
+    for item in more {
+        if !list.contains(item) {
+            list.push(item.clone());
+        }
+    }
+}
