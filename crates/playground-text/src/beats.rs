@@ -40,8 +40,8 @@ crate::texts! {
         "{who} 拒绝{request}：{reason}。";
     is_no_leader = "it is not the leader", "它不是 Leader";
     change_is_pending = "one change at a time", "上一次变更还没完成";
-    no_op_is_pending = "its no-op must commit first", "它的空条目还没提交";
-    nobody_can(request: Text) = "No leader is there to {request}.", "没有 Leader，无法{request}。";
+    first_commit_is_pending = "nothing from its term is committed", "它在本任期还没提交过条目";
+    nobody_can(request: Text) = "No leader is available to {request}.", "没有可用的 Leader，无法{request}。";
 
     // What is done to the network and to the settings.
 
@@ -101,7 +101,7 @@ crate::texts! {
     turns_away(who: List, whom: List) = "{who} tells {whom} to try again.", "{who} 让 {whom} 重试。";
     retries(who: List, whom: List) = "{who} {who|gets|get} no reply and {who|tries|try} {whom}.", "{who} 等不到响应，向 {whom} 重试。";
     checks_leadership(who: List) = "Before answering, {who} checks that it is still the leader.", "{who} 先确认自己仍是 Leader，再响应。";
-    holds_read(who: List) = "{who} holds the read until it has committed its no-op.", "{who} 要等自己的空条目提交，才处理读请求。";
+    holds_read(who: List) = "{who} holds the read until its term’s first commit.", "{who} 要等本任期有条目提交，才处理读请求。";
     uses_lease(who: List) = "{who} holds a lease, so it answers at once.", "{who} 的租约还有效，直接响应。";
 
     // Elections.
@@ -113,6 +113,7 @@ crate::texts! {
         "{who} 没能当选，在任期 {term} 再试一次。";
     campaigns_after_wait(who: List) = "{who} {who|finishes|finish} waiting and {who|asks|ask} for votes.", "{who} 等待结束，请求投票。";
     campaigns_after_pre_vote(who: List) = "With enough pre-votes, {who} {who|starts|start} a real election.", "{who} 的预投票过半，正式发起选举。";
+    campaigns_alone(who: List) = "{who} is the only voter and votes for itself.", "只有 {who} 有投票权，它投票给自己。";
     takes_over(who: List) = "{who} {who|is|are} told to take over and {who|asks|ask} for votes.", "{who} 受命接任，请求投票。";
     asks_for_pre_votes(who: List) = "{who} {who|times|time} out and first {who|asks|ask} for pre-votes.", "{who} 超时，先发起预投票。";
     waits_to_campaign(who: List, term) = "{who} {who|times|time} out, {who|moves|move} to term {term} and {who|waits|wait}.",
@@ -126,11 +127,15 @@ crate::texts! {
         "{who} 已经投过票，拒绝 {whom}。";
     denies_old_log(who: List, whom: List) = "{who} {who|refuses|refuse} to vote for {whom}, whose log is behind.",
         "{whom} 的日志落后，{who} 拒绝投票。";
+    denies_old_report(who: List, whom: List) = "{who} {who|refuses|refuse} {whom}, whose saved log was behind when it asked.",
+        "{whom} 拉票时已落盘的日志落后，{who} 拒绝投票。";
+    denies(who: List, whom: List) = "{who} {who|refuses|refuse} to vote for {whom}.", "{who} 拒绝投票给 {whom}。";
     defends_leader(who: List, whom: List) = "{who} {who|stands|stand} by the current leader and {who|refuses|refuse} {whom}.",
         "{who} 认为 Leader 还在，拒绝 {whom}。";
-    wins(who: List, votes) = "With {votes} {votes|vote|votes}, {who} becomes the leader.", "{who} 以 {votes} 票当选 Leader。";
-    wins_term(who: List, votes, term) = "With {votes} {votes|vote|votes}, {who} becomes the leader of term {term}.",
-        "{who} 得到 {votes} 票，成为任期 {term} 的 Leader。";
+    /// More votes may be on their way, and the line before may have named them all.
+    wins(who: List, votes) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader.", "{who} 凑够 {votes} 票就当选 Leader。";
+    wins_term(who: List, votes, term) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader of term {term}.",
+        "{who} 凑够 {votes} 票，就成为任期 {term} 的 Leader。";
     wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，成为任期 {term} 的 Leader。";
     gives_way(who: List, whom: List) = "{who} {who|hears|hear} from the leader, {whom}, and {who|gives|give} up.",
         "{who} 收到 Leader {whom} 的消息，放弃竞选。";
@@ -151,7 +156,7 @@ crate::texts! {
         "{who} 追加{things}，并发给 Follower。";
     /// For a picture without logs.
     passes_on(who: List, things: List) = "{who} passes {things} on to its followers.", "{who} 把{things}发给 Follower。";
-    appends_again(who: List, things: List) = "The retry puts {things} in {who}’s log a second time.", "重试让 {who} 的日志里又多了一个{things}。";
+    appends_again(who: List, things: List) = "The retry puts {things} in {who}’s log once more.", "重试让 {who} 的日志里又多了一个{things}。";
     appends(who: List, things: List) = "{who} {who|appends|append} {things}.", "{who} 追加{things}。";
     receives(who: List, things: List) = "{who} {who|receives|receive} {things}.", "{who} 收到{things}。";
     overwrites(who: List, things: List, whom: List) = "{who} {who|replaces|replace} {things} with {whom}’s entries.",
@@ -166,6 +171,7 @@ crate::texts! {
         "{who} 往回退，从条目 {index} 起重发给 {whom}。";
     commits(who: List, things: List) = "A majority has {things}, so {who} commits {things|it|them}.", "过半节点有了{things}，{who} 提交。";
     commits_range(who: List, things: List) = "{who} commits {things}, which a majority has stored.", "过半节点已存下{things}，{who} 一并提交。";
+    commits_lost_copy(who: List, things: List) = "{who} commits {things}, counting a copy that is gone.", "{who} 算上一个已丢失的副本，提交了{things}。";
     commits_with_no_op(who: List, things: List) = "{who} commits its no-op, and with it {things}.", "{who} 提交空条目，{things}随之提交。";
     holds_commit(who: List, things: List) = "{who} cannot commit {things} yet: it is from an older term.", "{things}来自旧任期，{who} 暂不能提交。";
     learns_commit(who: List, things: List) = "{who} {who|learns|learn} of the commit and {who|applies|apply} {things}.",
@@ -177,7 +183,7 @@ crate::texts! {
     leaves_joint(who: List) = "Both majorities agree, so {who} moves on to the new members.", "新旧配置都已过半，{who} 转入新配置。";
     commits_members(who: List) = "{who} commits the membership change.", "{who} 提交成员变更。";
     adopts_members(who: List) = "{who} {who|appends|append} the membership change.", "{who} 追加成员变更条目。";
-    resigns(who: List) = "{who} commits its own removal and steps down.", "{who} 提交了移除自己的变更，随即退位。";
+    resigns(who: List) = "{who} commits its removal from the voters and steps down.", "{who} 提交变更后不再有投票权，随即退位。";
     learns_removal(who: List) = "{who} {who|learns|learn} that {who|it is|they are} no longer in the cluster.", "{who} 得知自己已被移出集群。";
     abandons_transfer(who: List, whom: List) = "{who} gives up on the transfer to {whom}.", "{who} 放弃向 {whom} 移交领导权。";
     takes_snapshot(who: List, index) = "{who} {who|takes|take} a snapshot up to entry {index}.", "{who} 生成快照，截至条目 {index}。";
@@ -213,7 +219,7 @@ crate::texts! {
     commits_unsaved(who: List) = "{who} counts an unsaved copy and commits", "{who} 算上没落盘的副本就提交了";
     keeps_old_term(who: List) = "{who} {who|answers|answer} the candidate but {who|keeps|keep} the old term", "{who} 响应了 Candidate，却留在旧任期";
     obeys_old_leader(who: List) = "{who} {who|obeys|obey} a leader from an older term", "{who} 听从了旧任期的 Leader";
-    skips_check(who: List) = "{who} {who|accepts|accept} entries after a conflict", "前一个条目对不上，{who} 也接受了";
+    skips_check(who: List) = "{who} {who|accepts|accept} a request despite a conflict", "前一个条目对不上，{who} 也接受了";
     truncates(who: List) = "{who} {who|deletes|delete} entries that do not conflict", "{who} 删掉了没有冲突的条目";
     commits_unchecked(who: List) = "{who} {who|applies|apply} an entry that nobody has checked", "{who} 应用了没核对过的条目";
     acknowledges_too_much(who: List) = "{who} {who|acknowledges|acknowledge} more than the leader sent", "{who} 多确认了没核对过的条目";
@@ -221,9 +227,9 @@ crate::texts! {
     acknowledges_unsaved(who: List) = "{who} {who|acknowledges|acknowledge} an entry before saving it", "{who} 没落盘就确认了条目";
     leaves_term_unsaved(who: List) = "{who} {who|saves|save} the entries but not the term", "{who} 只存了条目，没存任期";
     skips_confirmation(who: List) = "{who} answers without confirming its leadership", "{who} 不确认领导权就响应";
-    reads_early(who: List) = "{who} takes the read before committing its no-op", "{who} 空条目还没提交就处理读请求";
+    reads_early(who: List) = "{who} takes the read before its first commit", "{who} 本任期还没提交过就处理读请求";
     trusts_lease(who: List) = "{who} trusts a lease that has no margin", "{who} 相信了没留余量的租约";
-    changes_members_early(who: List) = "{who} changes members before committing its no-op", "{who} 空条目还没提交就变更成员";
+    changes_members_early(who: List) = "{who} changes members before its first commit", "{who} 本任期还没提交过就变更成员";
     discards_log(who: List) = "{who} {who|discards|discard} the entries after the snapshot", "{who} 丢弃了快照之后的条目";
     switches_late(who: List) = "{who} {who|applies|apply} a membership change only once it is committed", "成员变更要等提交了，{who} 才启用";
     applies_twice(who: List) = "{who} applies the retried write a second time", "{who} 把重试的写入又执行了一遍";

@@ -178,6 +178,11 @@ crate::texts! {
         "该条目属于任期 {entry_term}，只能随本任期（{current_term}）的条目一起提交。";
     /// Explains applied entries.
     leader_committed(from, index) = "{from:name} told it that all entries up to {index} are committed.", "{from:name} 通知它：条目 {index} 及之前的条目都已提交。";
+    commit_capped(from, commit, index) =
+        "{from:name}’s commit index is {commit}, but its message shows only that the logs match up to entry {index}.",
+        "{from:name} 已提交到条目 {commit}，但这条消息只能证明双方的日志到条目 {index} 为止一致。";
+    /// For when the message is no longer known.
+    leader_commit_reaches(from, index) = "{from:name}’s commit index is at least {index}.", "{from:name} 至少已提交到条目 {index}。";
     without_effect(first) = "This entry duplicates entry {first}, so applying it changes nothing.",
         "这个条目与条目 {first} 重复，应用时不再生效。";
 

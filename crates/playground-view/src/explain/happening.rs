@@ -157,6 +157,8 @@ pub enum What {
     },
     Commits(Load),
     CommitsWithNoOp,
+    /// A server has lost what it acknowledged, so no majority has the entries.
+    CommitsLostCopy,
     HoldsCommit,
     Applies,
 
@@ -200,6 +202,8 @@ pub enum Prelude {
     Wait,
     PreVote,
     Transfer,
+    /// There is nobody to ask.
+    SoleVoter,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -209,7 +213,11 @@ pub enum Denial {
     /// The server is a candidate itself.
     Rival,
     LogBehind,
+    /// The request names the last entry that was on the candidate's disk. The log in the picture is not behind.
+    ReportBehind,
     LeaderAlive,
+    /// The server knows no leader, but one may still rely on it, as after a restart.
+    Caution,
 }
 
 /// What some entries hold.
@@ -248,14 +256,15 @@ impl What {
         use What::*;
         match self {
             Without(..) | SecondLeader { .. } | WinsWithout | CommitsPastLeader | Violates(_) => Weight::Essential,
-            Answers(Answer::Stale | Answer::Wrong) | FailsToWrite | Resigns => Weight::Essential,
+            Answers(Answer::Stale | Answer::Wrong) | FailsToWrite | Resigns | CommitsLostCopy => Weight::Essential,
             // These often only set the stage.
             LinkTakes(_) | Sets(_) | GetsSettings(_) => Weight::TurningPoint,
             action if action.is_action() => Weight::Essential,
             IsDropped { is_notable: true } | IsDelayed | IsDuplicated => Weight::TurningPoint,
             Wins { .. } | StepsDown { .. } | LosesQuorum | Overwrites | HoldsCommit => Weight::TurningPoint,
             Commits(Load::Writes | Load::Members) | CommitsWithNoOp | LeavesJoint => Weight::TurningPoint,
-            Answers(_) | Denies(Denial::LogBehind | Denial::LeaderAlive) => Weight::TurningPoint,
+            Answers(_) | Denies(Denial::LogBehind | Denial::ReportBehind) => Weight::TurningPoint,
+            Denies(Denial::LeaderAlive | Denial::Caution) => Weight::TurningPoint,
             InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer | AdoptsTerm { .. } => Weight::TurningPoint,
             Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => Weight::Stage,
             Replicates | ConfirmsWrites | Retries | SendsSnapshot | IgnoresOutsider => Weight::Stage,
@@ -382,7 +391,7 @@ impl Happening {
             LinkTakes(_) | Sets(_) | AreLost => Some(Layer::Links),
             HearsHeartbeat => Some(Layer::Heartbeats),
             Votes { .. } | Denies(_) | IgnoresOutsider => Some(Layer::Elections),
-            Commits(_) | CommitsWithNoOp | HoldsCommit => Some(Layer::Commits),
+            Commits(_) | CommitsWithNoOp | CommitsLostCopy | HoldsCommit => Some(Layer::Commits),
             _ => None,
         };
         self.actors().all(|actor| layers.shows_actor(actor)) && needed_layer.is_none_or(|layer| layers.has(layer))

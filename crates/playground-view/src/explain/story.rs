@@ -31,6 +31,7 @@ use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timelin
 
 use self::majorities::Ballot;
 use self::network::notable_message;
+use self::replication::Append;
 use self::step::StepContext;
 pub(crate) use self::step::is_made_to_time_out;
 use playground_model::{Role, Story};
@@ -63,6 +64,7 @@ pub struct Narrator {
 struct StateBefore {
     /// Messages in flight whose loss would get a line, with their descriptions and whether their link was cut.
     notable_messages: Vec<(MessageId, Text, bool)>,
+    appends: Vec<Append>,
     roles: Vec<(NodeId, Role)>,
     /// The running servers' configurations.
     configurations: Vec<(NodeId, Configuration)>,
@@ -84,6 +86,8 @@ impl StateBefore {
             |in_flight: &raft_sim::InFlight| Some((in_flight.id, notable_message(in_flight)?, in_flight.was_link_cut));
         self.notable_messages.clear();
         self.notable_messages.extend(world.in_flight().filter_map(notable));
+        self.appends.clear();
+        self.appends.extend(world.in_flight().filter_map(Append::of));
 
         let servers = world.servers().iter();
         self.roles.clear();

@@ -139,6 +139,7 @@ const STANDARD_TEXTS: &[&str] = &[
     "because higher_term",
     "because late_heartbeat",
     "because leader_committed",
+    "because commit_capped",
     "because leader_in_lower_term",
     "because leader_named",
     "because leader_takes_writes",

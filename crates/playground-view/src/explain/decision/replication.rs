@@ -55,6 +55,6 @@ pub(super) fn committed(server: u64, index: Index, servers: u64, needed: u64) ->
 }
 
 pub(super) fn learned_commit(server: u64, from: NodeId, index: Index) -> Decision {
-    let why = reasons::leader_committed(from.0, index.0);
+    let why = reasons::leader_commit_reaches(from.0, index.0);
     Decision::new(events::committed(server, index.0), why, Paper("5.3"))
 }

@@ -1,9 +1,9 @@
-//! Decides which happenings can share a line, as in “S1 and S2 crash”. A line must hold for each name in it, so they may
-//! differ in only one part, and only in one that their kind allows.
+//! Decides which happenings can share a line, as in “S1 and S2 crash”. A line must hold for each name in it, so they
+//! may differ in only one part, and only in one that their kind allows.
 
 use raft_core::Rule;
 
-use super::{Deed, Denial, Happening, What};
+use super::{Deed, Denial, Happening, Prelude, What};
 
 /// What a joined line lists.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -68,6 +68,10 @@ fn listable_parts(what: &What) -> &'static [Part] {
         Denies(Denial::AlreadyVoted | Denial::Rival | Denial::LeaderAlive) => &[Who, Whom],
         Appends(_) | Applies => &[Who, Things],
 
+        Campaigns {
+            after: Prelude::SoleVoter,
+            ..
+        } => &[],
         fault if fault.changes_cluster() => &[Who],
         ClockJumps { .. } | GetsSettings(_) | Reads { is_local: false } | Retries => &[Who],
         Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => &[Who],

@@ -88,6 +88,7 @@ impl Happening {
                 Prelude::Wait => words::campaigns_after_wait(who),
                 Prelude::PreVote => words::campaigns_after_pre_vote(who),
                 Prelude::Transfer => words::takes_over(who),
+                Prelude::SoleVoter => words::campaigns_alone(who),
             },
             What::AsksForPreVotes => words::asks_for_pre_votes(who),
             What::WaitsToCampaign { term } => words::waits_to_campaign(who, term),
@@ -97,7 +98,9 @@ impl Happening {
             What::Denies(Denial::LowerTerm) => words::denies_old_term(who, whom),
             What::Denies(Denial::AlreadyVoted | Denial::Rival) => words::denies_second_vote(who, whom),
             What::Denies(Denial::LogBehind) => words::denies_old_log(who, whom),
+            What::Denies(Denial::ReportBehind) => words::denies_old_report(who, whom),
             What::Denies(Denial::LeaderAlive) => words::defends_leader(who, whom),
+            What::Denies(Denial::Caution) => words::denies(who, whom),
             What::Wins { term, votes: None } => words::wins_both(who, term),
             What::Wins {
                 term,
@@ -128,6 +131,7 @@ impl Happening {
             What::Commits(_) if self.entries.len() > things.len() => words::commits_range(who, things),
             What::Commits(_) => words::commits(who, things),
             What::CommitsWithNoOp => words::commits_with_no_op(who, things),
+            What::CommitsLostCopy => words::commits_lost_copy(who, things),
             What::HoldsCommit => words::holds_commit(who, things),
             What::Applies if has_commits => words::learns_commit(who, things),
             What::Applies => words::applies(who, things),
@@ -199,6 +203,7 @@ fn names(actors: &[Actor]) -> Vec<Text> {
     const NAMED_SERVERS_MAX: usize = 4;
     if let [Actor::Server(first), others @ ..] = actors
         && actors.len() > NAMED_SERVERS_MAX
+        && others.iter().all(|other| other.server().is_some())
     {
         return vec![story::server(*first), words::other_servers(others.len() as u64)];
     }

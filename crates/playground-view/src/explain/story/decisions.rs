@@ -120,7 +120,7 @@ impl StepContext<'_> {
                 by: EntriesRejection::LowerTerm { .. },
             } if self.may_know_of_removal(server, from) => Story { why: None, ..line },
             Reason::MajorityMatched { index, .. } => self.committed_line(server, index, line)?,
-            Reason::CommitLearned { .. } => self.commit_learned_line(server, line)?,
+            Reason::CommitLearned { from, .. } => self.commit_learned_line(server, from, line)?,
             Reason::Appended { index, .. } => self.appended_line(server, index, line)?,
             Reason::ConfigurationInForce { index, voters: 1.., .. } => self.configuration_line(server, index, line),
             ReadIndexStarted { .. } if self.is_sole_voter(server) => line.because(reasons::sole_voter()),

@@ -6,8 +6,9 @@ mod decisions;
 
 use playground_model::{Actor, Target, label};
 use playground_text::{Text, story};
+use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Index, NodeId, Payload, Reason, Rule};
-use raft_sim::{Command, Event, EventKind, Fact, MessageId, Property, Violation};
+use raft_sim::{Command, Event, EventKind, Fact, MessageId, Property, Server, Violation};
 
 use super::step::StepContext;
 use crate::explain::happening::{Answer, Deed, Happening, Load, What};
@@ -85,9 +86,33 @@ impl StepContext<'_> {
         }
     }
 
+    /// Compares the logs as the picture shows them, with the entries that are not on disk yet.
+    fn is_log_behind(&self, candidate: NodeId, voter: NodeId) -> bool {
+        let end = |id| self.world().server(id).map(|server| server.log().last_position());
+        end(candidate) < end(voter)
+    }
+
+    fn is_timeout(&self) -> bool {
+        self.events.iter().any(|event| event.kind == EventKind::TimerFired)
+    }
+
+    /// Whether the step would have gone differently with a rule that is off.
+    fn is_missing(&self, rule: Rule) -> bool {
+        self.events.iter().any(|event| event.missing_rule == Some(rule))
+    }
+
     fn effect_of_missing_rule(&self) -> Option<Happening> {
-        // A leader that steps down does no harm, whomever it has counted.
-        let is_harmless = |event: &Event| matches!(event.kind, EventKind::Because(Reason::QuorumLost { .. }));
+        let is_harmless = |event: &Event| match event.kind {
+            // Stepping down, a pre-vote and a denial give nobody any power.
+            EventKind::Because(
+                Reason::QuorumLost { .. } | Reason::PreVoteGranted { .. } | Reason::VoteCounted { granted: false, .. },
+            ) => true,
+            EventKind::Because(Reason::VoteGranted { to, .. }) if event.missing_rule == Some(Rule::LogUpToDate) => {
+                event.server.is_some_and(|voter| !self.is_log_behind(to, voter))
+            }
+            // After a pre-vote, the server has only drawn its next timeout.
+            _ => event.missing_rule == Some(Rule::RandomizedTimeouts) && !self.is_timeout(),
+        };
         let (server, rule) = self
             .events
             .iter()
@@ -97,7 +122,9 @@ impl StepContext<'_> {
                 Some((event.server?, rule))
             })?;
         let deeds = self.reasons(server).filter_map(|reason| match reason {
-            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } => Some(Deed::Campaigns),
+            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | TimeoutNowReceived { .. } => {
+                Some(Deed::Campaigns)
+            }
             Reason::Elected { .. } => Some(Deed::Wins),
             Reason::MajorityMatched { .. } => Some(Deed::Commits),
             _ => None,
@@ -143,12 +170,12 @@ impl StepContext<'_> {
                 }),
             ) => self.happens(What::SecondLeader { term: term.0 }, who),
             ([Fact::Committed { index, term, .. }, Fact::Lacks { server, .. }], _) if has_won || has_committed => {
-                let mut copies = self
-                    .world()
-                    .servers()
-                    .iter()
-                    .filter_map(|server| server.log().get(index));
-                let write = copies.find(|entry| entry.term == term && matches!(entry.payload, Payload::Command(_)));
+                let logs = self.world().servers().iter().map(Server::log);
+                let mut copies = logs.filter_map(|log| log.get(index)).filter(|entry| entry.term == term);
+                // If the term has had two leaders, its entries at one index can differ.
+                let write = copies
+                    .next()
+                    .filter(|&entry| matches!(entry.payload, Payload::Command(_)) && copies.all(|copy| copy == entry));
                 let named = write.filter(|_| !shows_only_terms(self.world()));
                 let lacking = Happening {
                     things: vec![story::entry(label::entries_name(named, index, index))],

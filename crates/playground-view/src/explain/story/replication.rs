@@ -13,8 +13,8 @@ use playground_model::StoryKind::{Appended, Committed, Consequence, Notable};
 use playground_model::rule_off::needs_real_majority;
 use playground_model::{Story, label};
 use playground_text::{Text, reasons, story};
-use raft_core::{Index, NodeId, Payload, Reason, Rule};
-use raft_sim::EventKind;
+use raft_core::{Body, Index, Message, NodeId, Payload, Reason, Rule};
+use raft_sim::{EventKind, InFlight, MessageId, Packet};
 
 use super::step::StepContext;
 
@@ -25,7 +25,39 @@ pub(super) struct EntryRange {
     pub(super) last: Index,
 }
 
+/// What an AppendEntries says beyond the follower's decisions. The world forgets a message as it arrives.
+#[derive(Debug)]
+pub(super) struct Append {
+    id: MessageId,
+    leader_commit: Index,
+    pub(super) is_heartbeat: bool,
+}
+
+impl Append {
+    pub(super) fn of(flight: &InFlight) -> Option<Append> {
+        let Packet::Raft(Message {
+            body: Body::AppendEntries(request),
+            ..
+        }) = &flight.packet
+        else {
+            return None;
+        };
+        Some(Append {
+            id: flight.id,
+            leader_commit: request.commit,
+            is_heartbeat: request.entries.is_empty(),
+        })
+    }
+}
+
 impl StepContext<'_> {
+    pub(super) fn arrived_append(&self) -> Option<&Append> {
+        let EventKind::Delivered { message, .. } = self.events.first()?.kind else {
+            return None;
+        };
+        self.before.appends.iter().find(|append| append.id == message)
+    }
+
     /// The line about an entry that a leader has appended.
     pub(super) fn appended_line(&self, id: NodeId, index: Index, line: Story) -> Option<Story> {
         let what = story::appended(id.0, self.entries_name(id, index, index));
@@ -117,7 +149,12 @@ impl StepContext<'_> {
     pub(super) fn deleted_entry_names(&self, server: NodeId, first: Index, count: u64) -> Option<Vec<Text>> {
         const NAMED_MAX: usize = 3;
         let mut names: Vec<Text> = Vec::new();
-        // The deletion has not reached the disk yet, so the old entries can still be read there.
+        // The deletion has not reached the disk yet, so the old entries can still be read there. That fails if an
+        // earlier change to the log is on its way too.
+        let writes = self.world().server(server)?.disk().writes();
+        if writes.filter(|(_, write, _)| write.suffix.is_some()).count() > 1 {
+            return None;
+        }
         for index in first.0..first.0 + count {
             let entry = self.world().entry_on_disk(server, Index(index))?;
             let name = story::entry(label::entry_name(entry));
@@ -152,7 +189,7 @@ impl StepContext<'_> {
     }
 
     /// The line about a follower that has learned of a commit and applied the entries.
-    pub(super) fn commit_learned_line(&self, id: NodeId, line: Story) -> Option<Story> {
+    pub(super) fn commit_learned_line(&self, id: NodeId, from: NodeId, line: Story) -> Option<Story> {
         let EntryRange { first, last } = self.applied_range(id)?;
         // The leader's line is enough for no-ops and configurations.
         if let Some(Payload::NoOp | Payload::Configuration(_)) = self.payload(id, first, last) {
@@ -165,7 +202,16 @@ impl StepContext<'_> {
             label::entries_name(None, first, last)
         };
         let what = story::applied(id.0, entries);
-        let line = Story { what, ..line }.of_kind(Consequence);
+        let mut line = Story { what, ..line }.of_kind(Consequence);
+        if let Some(&Append { leader_commit, .. }) = self.arrived_append()
+            && line.missing_rule.is_none()
+        {
+            line = line.because(if leader_commit > last {
+                reasons::commit_capped(from.0, leader_commit.0, last.0)
+            } else {
+                reasons::leader_committed(from.0, last.0)
+            });
+        }
 
         // If the only applied entry repeats an earlier write, say that it had no effect.
         if first == last

@@ -40,7 +40,7 @@ impl StepContext<'_> {
 
     fn commanded(&self, event: &Event, command: &Command) -> Option<Happening> {
         if let Some(request) = operator_request(command) {
-            return Some(self.administration(request));
+            return self.administration(request);
         }
         // A command that has no line in the story has either done nothing, or is told by the event that it causes.
         let told = self.command_line(event, command)?;
@@ -49,6 +49,7 @@ impl StepContext<'_> {
             Command::Cut { .. } | Command::Heal { .. } | Command::Partition { .. } | Command::HealAll => {
                 self.link_change()?
             }
+            Command::StallDisk { server } if self.before.stalled_disks.contains(&server) => return None,
             Command::StallDisk { .. } => What::DiskStalls,
             Command::UnstallDisk { .. } => What::DiskResumes,
             Command::EraseDisk { .. } => What::LosesDisk,
@@ -86,26 +87,23 @@ impl StepContext<'_> {
         Some(self.happens(what, server))
     }
 
-    /// A request to change the members or the leader.
-    fn administration(&self, request: Text) -> Happening {
+    /// A request to change the members or the leader; `None` if no server has seen it.
+    fn administration(&self, request: Text) -> Option<Happening> {
         let is_decision = |event: &&Event| matches!(event.kind, EventKind::Refused { .. } | EventKind::Because(_));
-        let decision = self.events.iter().find(is_decision);
-        let server = decision
-            .and_then(|event| event.server)
-            .map(|server| Actor::Server(server.0));
-        match decision.map(|event| &event.kind) {
-            Some(EventKind::Because(_)) => self.happens(What::IsAsked(request), server),
-            Some(EventKind::Refused { why }) => {
+        let decision = self.events.iter().find(is_decision)?;
+        let what = match decision.kind {
+            EventKind::Refused { why } => {
                 let reason = match why {
                     Refusal::NotLeader { .. } => Some(words::is_no_leader()),
                     Refusal::ChangeUnderWay { .. } => Some(words::change_is_pending()),
-                    Refusal::NothingCommittedInTerm => Some(words::no_op_is_pending()),
+                    Refusal::NothingCommittedInTerm => Some(words::first_commit_is_pending()),
                     _ => None,
                 };
-                self.happens(What::Refuses(request, reason), server)
+                What::Refuses(request, reason)
             }
-            _ => self.happens(What::Refuses(request, None), server),
-        }
+            _ => What::IsAsked(request),
+        };
+        Some(self.happens(what, decision.server.map(|server| Actor::Server(server.0))))
     }
 
     fn link_change(&self) -> Option<What> {

@@ -1,9 +1,12 @@
 //! The happenings that are a server's own decisions.
 
 use playground_model::{Actor, Role, Target, label};
-use playground_text::{Text, beats as words};
+use playground_text::{Text, beats as words, story};
 use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceived};
-use raft_core::{Configuration, EntriesRejection, IgnoreReason, Index, NodeId, Payload, Reason, Term, VoteDenial};
+use raft_core::{
+    Configuration, EntriesRejection, IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term, VoteDenial,
+};
+use raft_sim::{EventKind, Server};
 
 use super::super::replication::EntryRange;
 use super::super::step::StepContext;
@@ -35,29 +38,39 @@ impl StepContext<'_> {
 
     /// What a server decides in an election, and about whom.
     fn election_decision(&self, server: NodeId, reason: &Reason) -> Option<(What, Option<NodeId>)> {
-        let campaigns = |Term(term), after| (What::Campaigns { term, after }, None);
+        let campaigns = |Term(term), after| {
+            let after = if self.is_sole_voter(server) {
+                Prelude::SoleVoter
+            } else {
+                after
+            };
+            (What::Campaigns { term, after }, None)
+        };
         // A server that may not campaign asks for pre-votes only to learn whether it has been removed.
         let may_campaign = |id| self.world().node_of(id).is_none_or(raft_core::Node::may_campaign);
         Some(match *reason {
             Reason::ElectionTimedOut { term, .. } => match self.role_before(server) {
-                Role::PreCandidate => campaigns(term, Prelude::PreVote),
+                Role::PreCandidate if !self.is_timeout() => campaigns(term, Prelude::PreVote),
                 Role::Candidate => campaigns(term, Prelude::FailedElection),
                 _ => campaigns(term, Prelude::Timeout),
             },
             Reason::ElectionDelayEnded { term, .. } => campaigns(term, Prelude::Wait),
             TimeoutNowReceived { term, .. } => campaigns(term, Prelude::Transfer),
-            Reason::PreVoteBegan { .. } => (What::AsksForPreVotes, None),
+            Reason::PreVoteBegan { .. } if !self.is_sole_voter(server) => (What::AsksForPreVotes, None),
             Reason::HeartbeatTimedOut { term, .. } => (What::WaitsToCampaign { term: term.0 }, None),
             Reason::ElectionPostponed => (What::CannotCampaign, None),
             Reason::VoteGranted { to, .. } => (What::Votes { is_pre_vote: false }, Some(to)),
             Reason::PreVoteGranted { to, .. } if may_campaign(to) => (What::Votes { is_pre_vote: true }, Some(to)),
             Reason::VoteDenied { to, by } | Reason::PreVoteDenied { to, by } if may_campaign(to) => {
-                (What::Denies(denial(server, by)), Some(to))
+                (What::Denies(self.denial(server, to, by)), Some(to))
             }
             Reason::Ignored {
                 from,
-                by: IgnoreReason::LeaderAlive { .. },
-            } => (What::Denies(Denial::LeaderAlive), Some(from)),
+                by: IgnoreReason::LeaderAlive { heard_us_ago },
+            } => {
+                let denial = self.denial(server, from, VoteDenial::LeaderAlive { heard_us_ago });
+                (What::Denies(denial), Some(from))
+            }
             Reason::Ignored {
                 from,
                 by: IgnoreReason::UnknownServer,
@@ -81,6 +94,19 @@ impl StepContext<'_> {
             Reason::QuorumLost { .. } => (What::LosesQuorum, None),
             _ => return None,
         })
+    }
+
+    fn denial(&self, server: NodeId, candidate: NodeId, by: VoteDenial) -> Denial {
+        let knows_leader = self.world().node_of(server).is_some_and(|node| node.leader().is_some());
+        match by {
+            VoteDenial::LowerTerm { .. } => Denial::LowerTerm,
+            VoteDenial::AlreadyVoted { for_ } if for_ == server => Denial::Rival,
+            VoteDenial::AlreadyVoted { .. } => Denial::AlreadyVoted,
+            VoteDenial::LogBehind { .. } if self.is_log_behind(candidate, server) => Denial::LogBehind,
+            VoteDenial::LogBehind { .. } => Denial::ReportBehind,
+            VoteDenial::LeaderAlive { .. } if knows_leader => Denial::LeaderAlive,
+            VoteDenial::LeaderAlive { .. } => Denial::Caution,
+        }
     }
 
     /// Whether a pre-candidate has only learned of a term. A request with that term would lead to more decisions.
@@ -114,7 +140,8 @@ impl StepContext<'_> {
         match *reason {
             Reason::Appended { index, .. } => about(index, index, &|load| match load {
                 Load::Routine if is_retry(index) => Some(What::AppendsAgain),
-                Load::Writes => Some(What::Replicates),
+                Load::Writes if self.has_followers(server) => Some(What::Replicates),
+                Load::Writes => Some(What::Appends(load)),
                 Load::Members | Load::Routine => None,
             }),
             Reason::EntriesAccepted {
@@ -146,6 +173,7 @@ impl StepContext<'_> {
                     index
                 };
                 about(first, last, &|load| match load {
+                    _ if !self.is_on_quorum(server, index) => Some(What::CommitsLostCopy),
                     _ if self.joint_before(server).is_some() && !is_joint => Some(What::LeavesJoint),
                     Load::Writes if ends_with_no_op => Some(What::CommitsWithNoOp),
                     load => Some(What::Commits(load)),
@@ -156,15 +184,53 @@ impl StepContext<'_> {
             }),
             Reason::CommitLearned { .. } if self.has_written_value(server) => {
                 let EntryRange { first, last } = self.applied_range(server)?;
-                about(first, last, &|load| (load == Load::Writes).then_some(What::Applies))
+                let mut applies = about(first, last, &|load| (load == Load::Writes).then_some(What::Applies))?;
+                // “Applies x=1” would say that the write takes effect.
+                if self.skips_write(server) {
+                    applies.things = vec![story::entry(label::entries_name(None, first, last))];
+                }
+                Some(applies)
             }
             _ => None,
         }
     }
 
+    fn has_followers(&self, leader: NodeId) -> bool {
+        let members = self.world().configuration(leader);
+        members.is_some_and(|members| members.members().any(|id| id != leader))
+    }
+
+    /// Whether enough servers still have the entry of its own term that a leader commits.
+    fn is_on_quorum(&self, leader: NodeId, index: Index) -> bool {
+        let world = self.world();
+        let term = world.node_of(leader).map(raft_core::Node::current_term);
+        let has_copy = |id| {
+            let log = world.server(id).map(Server::log);
+            log.is_some_and(|log| index < log.first_index() || log.term_at(index) == term)
+        };
+        self.configuration_before(leader)
+            .is_none_or(|members| members.is_quorum(world.rules(), has_copy))
+    }
+
+    /// Whether a server applies a retry or a failed compare-and-set in this step.
+    fn skips_write(&self, server: NodeId) -> bool {
+        self.events.iter().any(|event| match event.kind {
+            EventKind::Applied {
+                index,
+                took_effect: false,
+                ..
+            } => {
+                matches!(self.payload(server, index, index), Some(Payload::Command(_)))
+            }
+            _ => false,
+        })
+    }
+
     fn other_decision(&self, reason: &Reason) -> Option<(What, Option<NodeId>)> {
         Some(match *reason {
-            Reason::EntriesAccepted { from, appended: 0, .. } => (What::HearsHeartbeat, Some(from)),
+            Reason::EntriesAccepted { from, .. } if self.arrived_append()?.is_heartbeat => {
+                (What::HearsHeartbeat, Some(from))
+            }
             Reason::EntriesRejected { from, by } => {
                 let what = match by {
                     EntriesRejection::LowerTerm { mine, .. } => What::RejectsOldLeader { term: mine.0 },
@@ -217,19 +283,18 @@ impl StepContext<'_> {
         let Some((first, count)) = deleted else {
             return Vec::new();
         };
-        match self.deleted_entry_names(server, first, count) {
-            Some(names) if !shows_only_terms(self.world()) => names,
+        // Without a rule, a server also deletes the entries that it appends again at once.
+        let world = self.world();
+        let is_back = |&index: &Index| {
+            world
+                .entry(server, index)
+                .is_some_and(|entry| Some(entry) == world.entry_on_disk(server, index))
+        };
+        let restored = (first.0..first.0 + count).map(Index).take_while(is_back).count() as u64;
+        match self.deleted_entry_names(server, Index(first.0 + restored), count - restored) {
+            Some(names) if !shows_only_terms(world) => names,
+            _ if self.is_missing(Rule::TruncateOnlyOnConflict) => Vec::new(),
             _ => vec![words::conflicting_entries()],
         }
-    }
-}
-
-fn denial(server: NodeId, by: VoteDenial) -> Denial {
-    match by {
-        VoteDenial::LowerTerm { .. } => Denial::LowerTerm,
-        VoteDenial::AlreadyVoted { for_ } if for_ == server => Denial::Rival,
-        VoteDenial::AlreadyVoted { .. } => Denial::AlreadyVoted,
-        VoteDenial::LogBehind { .. } => Denial::LogBehind,
-        VoteDenial::LeaderAlive { .. } => Denial::LeaderAlive,
     }
 }

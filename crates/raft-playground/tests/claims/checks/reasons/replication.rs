@@ -38,6 +38,8 @@ pub(super) const CHECKS: Table = &[
     ("waits_for_own_term", of_earlier_term),
     ("without_effect", without_effect),
     ("leader_committed", leader_committed),
+    ("commit_capped", commit_capped),
+    ("leader_commit_reaches", leader_commit_reaches),
 ];
 
 /// "The message reset its election timer to {ms} ms."
@@ -249,9 +251,30 @@ fn without_effect(oracle: &Oracle, claim: &Claim) -> Conditions {
 
 /// "{from} told it that all entries up to {index} are committed."
 fn leader_committed(oracle: &Oracle, claim: &Claim) -> Conditions {
-    let sender_matches = oracle.received_from(claim.id("from"));
+    let was_told = leader_commit(oracle, claim) == Some(claim.index("index"));
     let commit_index_matches = oracle.now.commit_index(claim.server()) == claim.index("index");
-    vec![sender_matches, commit_index_matches]
+    vec![was_told, commit_index_matches]
+}
+
+/// "{from}’s commit index is {commit}, but its message shows only that the logs match up to entry {index}."
+fn commit_capped(oracle: &Oracle, claim: &Claim) -> Conditions {
+    let was_told = leader_commit(oracle, claim) == Some(claim.index("commit"));
+    let last_sent = oracle.received_entries().pop().or(oracle.received_previous());
+    let ends_there = last_sent.is_some_and(|entry| entry.index == claim.index("index"));
+    vec![was_told, ends_there]
+}
+
+/// "{from}’s commit index is at least {index}."
+fn leader_commit_reaches(oracle: &Oracle, claim: &Claim) -> Conditions {
+    vec![leader_commit(oracle, claim) >= Some(claim.index("index"))]
+}
+
+/// The commit index in the message that has just arrived from {from}.
+fn leader_commit(oracle: &Oracle, claim: &Claim) -> Option<Index> {
+    match oracle.received_body()? {
+        Body::AppendEntries(request) if oracle.received_from(claim.id("from")) => Some(request.commit),
+        _ => None,
+    }
 }
 
 /// Whether two servers have the same payload at each index up to `last` that is in both logs.
