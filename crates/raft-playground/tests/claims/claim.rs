@@ -42,13 +42,21 @@ pub(super) struct Claim {
 }
 
 impl Claim {
+    /// What a text claims by itself, without a subject.
+    pub(super) fn of(text: &Text) -> Claim {
+        Claim {
+            kind: text.kind(),
+            args: text.args(),
+            subject: Subject::default(),
+            values: Vec::new(),
+        }
+    }
+
     /// What a text and the texts inside it claim.
     pub(super) fn all_in(text: &Text, mut subject: Subject) -> Vec<Claim> {
         let outer = Claim {
-            kind: text.kind(),
-            args: text.args(),
             subject,
-            values: Vec::new(),
+            ..Claim::of(text)
         };
         match outer.kind {
             // These quote a text from an earlier moment, which need not be true any more.
@@ -80,7 +88,15 @@ impl Claim {
         }
     }
 
-    fn arg(&self, name: &str) -> &Arg {
+    /// A copy with another value for one argument.
+    pub(super) fn with(&self, name: &str, value: impl Into<Arg>) -> Claim {
+        let mut copy = self.clone();
+        let found = copy.args.iter_mut().find(|(declared, _)| *declared == name);
+        found.expect("the argument exists").1 = value.into();
+        copy
+    }
+
+    pub(super) fn arg(&self, name: &str) -> &Arg {
         let found = self.args.iter().find(|(declared, _)| *declared == name);
         &found.unwrap_or_else(|| panic!("{self:?} has no {name}")).1
     }
@@ -123,11 +139,33 @@ impl Claim {
         }
     }
 
-    pub(super) fn ids(&self, name: &str) -> Vec<NodeId> {
+    pub(super) fn list(&self, name: &str) -> &[Text] {
         match self.arg(name) {
-            Arg::List(names) => names.iter().map(server_in).collect(),
+            Arg::List(texts) => texts,
             other => panic!("{other:?} is not a list"),
         }
+    }
+
+    pub(super) fn ids(&self, name: &str) -> Vec<NodeId> {
+        self.list(name).iter().map(server_in).collect()
+    }
+
+    pub(super) fn named_server(&self, name: &str) -> NodeId {
+        server_in(self.text(name))
+    }
+
+    pub(super) fn named_client(&self, name: &str) -> ClientId {
+        ClientId(Claim::of(self.text(name)).number("client"))
+    }
+
+    /// The server that acts in a line.
+    pub(super) fn who(&self) -> NodeId {
+        self.named_server("who")
+    }
+
+    /// The other server in a line.
+    pub(super) fn whom(&self) -> NodeId {
+        self.named_server("whom")
     }
 
     pub(super) fn id(&self, name: &str) -> NodeId {

@@ -9,6 +9,8 @@
 //!
 //! `rare.txt` has histories that a random reader rarely finds. In each of them, S1 times out at the start.
 //!
+//! `lines` judges the generated subtitles, which are about several steps each.
+//!
 //! For a longer run: `CLAIM_SEEDS=2000 cargo test -p raft-playground --test integration claims::`
 
 mod cases;
@@ -16,10 +18,13 @@ mod checks;
 mod claim;
 mod cluster;
 mod judge;
+mod lines;
 mod oracle;
 mod page;
 mod reader;
 mod visit;
+
+use std::ops::Range;
 
 use judge::Judge;
 use oracle::Oracle;
@@ -33,14 +38,24 @@ use raft_sim::Config;
 pub(crate) use reader::random_action;
 use visit::{Visit, check_line, rules_blamed};
 
-/// Enough for every claim to be made. `CLAIM_SEEDS` asks for more or fewer.
+/// Enough for every claim to be made. `CLAIM_SEEDS` asks for more or fewer, and `CLAIM_FROM` for others.
 const SEEDS: u64 = 60;
 /// How many random actions each reader takes.
 const ACTIONS: usize = 24;
 
+fn seeds() -> Range<u64> {
+    let number = |name, default| std::env::var(name).map_or(default, |text| text.parse().expect("a number"));
+    let first = number("CLAIM_FROM", 0);
+    first..first + number("CLAIM_SEEDS", SEEDS)
+}
+
+/// Any other run cannot be expected to exercise every check.
+fn has_usual_seeds() -> bool {
+    seeds().start == 0 && seeds().end >= SEEDS
+}
+
 #[test]
 fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
-    let seeds = std::env::var("CLAIM_SEEDS").map_or(SEEDS, |seeds| seeds.parse().expect("a number of seeds"));
     let mut judge = Judge::new();
     let mut failures = Vec::new();
     for example in included::all() {
@@ -60,14 +75,13 @@ fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
         }
     }
 
-    for seed in 0..seeds {
+    for seed in seeds() {
         if let Err(failure) = check_random_reader(seed, &mut judge) {
             failures.push(format!("seed {seed}: {failure}"));
         }
     }
 
-    // A shortened run cannot be expected to exercise every check.
-    if seeds >= SEEDS {
+    if has_usual_seeds() {
         failures.extend(judge.idle_checks());
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));

@@ -12,7 +12,7 @@ mod requests;
 use std::collections::{HashMap, HashSet};
 
 use raft_core::aliases::{ReadIndexStarted, TimeoutNowReceived};
-use raft_core::{Body, Configuration, Instant, Message, NodeId, ReadId, Reason, Term};
+use raft_core::{Body, Configuration, Instant, Message, Node, NodeId, ReadId, Reason, Term};
 use raft_sim::{
     ClientId, Command, Event, EventKind, MessageId, Operation, Packet, Recording, Replayer, RetryReason, kv,
 };
@@ -52,6 +52,8 @@ pub(crate) struct Oracle {
 
 pub(super) struct Crash {
     pub(super) at: Instant,
+    /// The node as it was just before.
+    pub(super) node: Node<kv::Command>,
     pub(super) lost: Unsaved,
     /// Whether the disk was erased in the crash or before the restart.
     pub(super) was_disk_erased: bool,
@@ -201,6 +203,7 @@ impl Oracle {
         let is_erasure = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::EraseDisk { .. }));
         let crash = Crash {
             at,
+            node: node.clone(),
             lost: self.now.unsaved(node),
             was_disk_erased: self.step.iter().any(is_erasure),
         };

@@ -120,6 +120,7 @@ pub(super) fn minor_events(step: &[Event]) -> Vec<Selection> {
             Reason::VoteCounted { .. }
             | Reason::PreVoteCounted { .. }
             | Reason::MajorityMatched { .. }
+            | Reason::CommitLearned { .. }
             | Reason::Ignored { .. }
             | SnapshotChunkReceived { .. },
         ) = decision.kind
@@ -155,6 +156,6 @@ pub(super) fn random_selection(random: &mut Random, session: &Session) -> Select
     }
 }
 
-fn pick<T: Copy>(random: &mut Random, choices: &[T]) -> T {
+pub(super) fn pick<T: Copy>(random: &mut Random, choices: &[T]) -> T {
     choices[random.between(0, choices.len() as u64 - 1) as usize]
 }

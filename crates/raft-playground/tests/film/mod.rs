@@ -23,7 +23,7 @@ use crate::controls::Controls;
 use viewer::{Viewing, watch};
 
 /// Every built-in example, and each replay with a rule on.
-fn examples(lang: Lang) -> impl Iterator<Item = Rc<Example>> {
+pub(crate) fn examples(lang: Lang) -> impl Iterator<Item = Rc<Example>> {
     let examples = library(lang).chapters.into_iter().flat_map(|chapter| chapter.examples);
     examples
         .flat_map(|example| [example.with_rule.clone(), Some(example)])
@@ -31,7 +31,7 @@ fn examples(lang: Lang) -> impl Iterator<Item = Rc<Example>> {
 }
 
 /// The example without its written lines, so that it gets generated ones.
-fn unnarrated(mut example: Rc<Example>) -> Rc<Example> {
+pub(crate) fn unnarrated(mut example: Rc<Example>) -> Rc<Example> {
     for stop in &mut Rc::make_mut(&mut example).stops {
         stop.outline.narration.clear();
     }

@@ -38,6 +38,11 @@ impl Cluster {
         self.node(id).map_or(Index(0), Node::commit_index)
     }
 
+    /// Whether a leader has yet to commit an entry from its own term.
+    pub(crate) fn awaits_first_commit(&self, id: NodeId) -> bool {
+        self.leads(id) && self.term_at(id, self.commit_index(id)) != Some(self.term(id))
+    }
+
     pub(crate) fn snapshot_index(&self, id: NodeId) -> Index {
         self.node(id).map_or(Index(0), |node| node.snapshot().last.index)
     }

@@ -4,7 +4,7 @@
 //! The user can switch off individual Raft rules (`Rule`), which changes who counts and how many must agree. A *quorum*
 //! is enough servers under the current rules: normally a majority of each group of voters.
 
-use raft_core::{Configuration, Index, Node, NodeId, Rule};
+use raft_core::{Configuration, Index, Node, NodeId, Payload, Rule};
 use raft_sim::Server;
 
 use super::Cluster;
@@ -94,6 +94,18 @@ impl Cluster {
         self.tally(id, agrees)
             .iter()
             .all(|count| count.agreeing >= count.needed)
+    }
+
+    /// Whether more than half of each group of voters in a server's log agree, whichever rules are off.
+    pub(crate) fn is_majority(&self, id: NodeId, agrees: impl Fn(NodeId) -> bool) -> bool {
+        let mut indexes = (1..=self.last_position(id).index.0).rev();
+        let latest = indexes.find_map(|index| match self.payload(id, Index(index))? {
+            Payload::Configuration(members) => Some(Configuration::clone(members)),
+            _ => None,
+        });
+        let members = latest.unwrap_or_else(|| self.members(id));
+        let is_majority = |group: &[NodeId]| 2 * group.iter().filter(|&&voter| agrees(voter)).count() > group.len();
+        is_majority(members.voters()) && (!members.is_joint() || is_majority(members.outgoing()))
     }
 
     pub(crate) fn count_voters_where(&self, id: NodeId, has: impl Fn(NodeId) -> bool) -> u64 {

@@ -10,6 +10,10 @@ impl Oracle {
         self.elections.contains_key(&(server, term))
     }
 
+    pub(crate) fn has_led(&self, server: NodeId) -> bool {
+        self.elections.keys().any(|&(winner, _)| winner == server)
+    }
+
     /// The election that a server won in its current term, or an election with no votes if it won none.
     pub(crate) fn election(&self, server: NodeId) -> Election {
         self.elections

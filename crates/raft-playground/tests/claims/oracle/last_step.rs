@@ -1,9 +1,9 @@
 //! What was commanded, sent, received, lost or deleted in the step that the oracle has just replayed.
 
-use raft_core::{Body, Index, Message, NodeId, Position, Term};
-use raft_sim::{Command, EventKind, Packet, Reply, kv};
+use raft_core::{Body, Index, Message, NodeId, Position, Reason, Term};
+use raft_sim::{Command, EventKind, Packet, Property, Reply, kv};
 
-use super::Oracle;
+use super::{Cluster, Oracle};
 
 /// The state of a lost message's link.
 pub(crate) struct Loss {
@@ -20,14 +20,60 @@ impl Oracle {
         }
     }
 
+    /// Whether the last step has made a condition true.
+    pub(in crate::claims) fn begins(&self, condition: impl Fn(&Cluster) -> bool) -> bool {
+        !condition(&self.before) && condition(&self.now)
+    }
+
+    pub(crate) fn has_event(&self, id: NodeId, is_wanted: impl Fn(&EventKind) -> bool) -> bool {
+        self.step
+            .iter()
+            .any(|event| event.server == Some(id) && is_wanted(&event.kind))
+    }
+
+    pub(crate) fn decides(&self, id: NodeId, is_wanted: impl Fn(&Reason) -> bool) -> bool {
+        self.has_event(
+            id,
+            |kind| matches!(kind, EventKind::Because(reason) if is_wanted(reason)),
+        )
+    }
+
+    pub(crate) fn violations(&self) -> impl Iterator<Item = Property> {
+        self.step.iter().filter_map(|event| match event.kind {
+            EventKind::Violated(violation) => Some(violation.property),
+            _ => None,
+        })
+    }
+
+    /// The indexes that a server's commit index has passed in the last step.
+    pub(crate) fn newly_committed(&self, id: NodeId) -> impl Iterator<Item = Index> {
+        (self.before.commit_index(id).0 + 1..=self.now.commit_index(id).0).map(Index)
+    }
+
+    /// The messages that a server sent in the last step, or began to hold back until a disk write finishes.
+    pub(crate) fn new_messages(&self, id: NodeId) -> Vec<&Message<kv::Command>> {
+        let held = self.now.world.held(id).skip(self.before.world.held(id).count());
+        self.sent().filter(|message| message.from == id).chain(held).collect()
+    }
+
+    /// Whether one of those answers the message that has arrived.
+    pub(crate) fn replies(&self, id: NodeId, is_wanted: impl Fn(&Body<kv::Command>) -> bool) -> bool {
+        let mut messages = self.new_messages(id).into_iter();
+        messages.any(|message| self.received_from(message.to) && is_wanted(&message.body))
+    }
+
+    fn sent(&self) -> impl Iterator<Item = &Message<kv::Command>> {
+        self.step.iter().filter_map(|event| match event.kind {
+            EventKind::Sent { message, .. } => Some(&self.messages[&message].message),
+            _ => None,
+        })
+    }
+
     /// Whether a server sent a message that matches `is_wanted` in the last step, or is holding one back until a disk
     /// write finishes.
     pub(crate) fn has_sent(&self, id: NodeId, is_wanted: impl Fn(&Body<kv::Command>) -> bool) -> bool {
-        let sent = self.step.iter().filter_map(|event| match event.kind {
-            EventKind::Sent { message, .. } => Some(&self.messages[&message].message),
-            _ => None,
-        });
-        sent.chain(self.now.world.held(id))
+        self.sent()
+            .chain(self.now.world.held(id))
             .any(|message| message.from == id && is_wanted(&message.body))
     }
 
