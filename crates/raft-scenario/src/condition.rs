@@ -194,6 +194,19 @@ impl ServerState {
         }
     }
 
+    /// The same relation, with this server in place of its [counterparts](ServerState::counterparts).
+    pub(crate) fn with_counterpart(&self, id: NodeId) -> ServerState {
+        let who = ServerSelector::Server(id);
+        match self {
+            Self::Not(state) => state.with_counterpart(id).negated(),
+            Self::Follows(_) => Self::Follows(Some(who)),
+            Self::FollowsInTerm(_, term) => Self::FollowsInTerm(Some(who), *term),
+            Self::Reaches(_, is_reachable) => Self::Reaches(who, *is_reachable),
+            Self::SameLog(_) => Self::SameLog(who),
+            _ => unreachable!("only a relation between two servers has counterparts"),
+        }
+    }
+
     /// The state without its negations.
     pub(crate) fn positive(&self) -> &ServerState {
         match self {

@@ -269,12 +269,15 @@ fn servers_are_in_state(subject: Subject<'_>, state: &ServerState, polarity: Pol
         ServerState::FollowsInTerm(_, term) => leads(id, Some(*term)),
         _ => false,
     };
-    subject.holds(Counterpart::among(others, world, supports_itself), world, |id| {
+    let verdict = subject.holds(Counterpart::among(others, world, supports_itself), world, |id| {
         if insiders.contains(&id) || (must_be_up && world.node_of(id).is_none()) {
             Ok(false)
         } else {
             state.evaluate(id, polarity, context)
         }
+    });
+    subject.check_other_counterparts(verdict, others, world, |peer| {
+        servers_are_in_state(subject, &state.with_counterpart(peer), polarity, context)
     })
 }
 

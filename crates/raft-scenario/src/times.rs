@@ -56,6 +56,11 @@ impl Times {
         }
     }
 
+    /// Whether this only rules events out, as "never" does.
+    pub(crate) fn is_upper_bound(self) -> bool {
+        matches!(self, Times::Exactly(0) | Times::AtMost(_))
+    }
+
     pub(crate) fn fit(self, count: usize) -> bool {
         let count = count as u64;
         match self {

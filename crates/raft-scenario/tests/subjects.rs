@@ -125,3 +125,74 @@ fn two_leaders_of_one_term_each_apply_their_own_write() {
          then: expect violated election-safety, log-matching, state-machine-safety",
     );
 }
+
+/// Histories in which two servers have a role and differ in what they have done.
+const SHARED_ROLES: [(&str, [&str; 2], &str); 3] = [
+    (
+        "a candidate",
+        ["S2", "S3"],
+        "at 0 ms: partition S1, S2 | S3, S4, S5; drop every vote; time out S2; time out S3\n\
+         +50 ms: write k=1 by c1 to S3",
+    ),
+    (
+        "a follower",
+        ["S2", "S3"],
+        "at 0 ms: crash S4, S5; isolate S2; write k=1 by c1 to S3\n+100 ms: delay every heartbeat by 1 s",
+    ),
+    (
+        "the crashed server",
+        ["S2", "S3"],
+        "at 0 ms: crash S2; isolate S2; time out S3\n+100 ms: write k=1 by c1 to S4\n+200 ms: crash S3",
+    ),
+];
+
+/// Each is compared with the same condition about a named server.
+const VERBS_AND_NEGATIONS: &[(&str, &str)] = &[
+    ("S4 voted for _", "S4 did not vote for _"),
+    ("S4, S5 voted for _", "nobody in zone west voted for _"),
+    ("S4 follows _", "S4 does not follow _"),
+    ("S4 follows _ in term 2", "S4 does not follow _ in term 2"),
+    ("S4 can reach _", "S4 cannot reach _"),
+    ("a majority can reach _", "not a majority can reach _"),
+    ("S1 has the log of _", "S1 does not have the log of _"),
+    ("S1 believes _ leads", "S1 does not believe _ leads"),
+    ("S1 believes _ has entry 2", "S1 does not believe _ has entry 2"),
+    ("matchIndex of _ is 2", "not matchIndex of _ is 2"),
+    ("S4 granted _", "S4 never granted _"),
+    ("S4 granted _ at least once", "S4 granted _ 0 times"),
+    ("a majority granted _", "not a majority granted _"),
+    (
+        "S4 got entries from _ at least twice",
+        "S4 got entries from _ at most once",
+    ),
+    ("S4 sent a vote to _", "S4 sent no vote to _"),
+    ("a heartbeat to _ is in flight", "not a heartbeat to _ is in flight"),
+    ("c1 believes _ leads", "c1 does not believe _ leads"),
+    ("c1 was refused by _", "c1 was refused by _ 0 times"),
+    ("c1 was redirected by S4 to _", "c1 was never redirected by S4 to _"),
+];
+
+#[test]
+fn a_role_after_a_verb_is_unclear_if_only_another_server_fits() {
+    for (verb, negation) in VERBS_AND_NEGATIONS {
+        let mut was_unclear = false;
+        for (role, [first, second], history) in SHARED_ROLES {
+            let conditions = [(verb, first), (verb, second), (verb, role), (negation, role)]
+                .map(|(pattern, who)| pattern.replace('_', who));
+            let truths = truths(history, &conditions);
+            let (named, of_role) = truths.split_at(2);
+            match named {
+                [Some(true), _] => {
+                    assert_eq!(of_role[0], Some(true), "{conditions:?}");
+                    assert_ne!(of_role[1], Some(true), "{conditions:?}");
+                }
+                [_, Some(true)] => {
+                    assert_eq!(of_role, [None, None], "{conditions:?}");
+                    was_unclear = true;
+                }
+                _ => assert_ne!(of_role[0], Some(true), "{conditions:?}"),
+            }
+        }
+        assert!(was_unclear, "no history tests {verb:?}");
+    }
+}

@@ -113,9 +113,7 @@ impl Condition {
         match self {
             Condition::Not(condition) | Condition::NegatedVerb(condition) => condition.asserts_event(),
             Condition::Either(groups) => groups.iter().flatten().all(Condition::denies_event),
-            Condition::HappenedTimes(.., times) | Condition::ClientTimes(.., times) => {
-                matches!(times, Times::Exactly(0) | Times::AtMost(_))
-            }
+            Condition::HappenedTimes(.., times) | Condition::ClientTimes(.., times) => times.is_upper_bound(),
             Condition::NothingViolated => true,
             _ => false,
         }

@@ -45,13 +45,21 @@ impl EventFilter {
         }
         let who = if is_past { &ServerSelector::Anybody } else { who };
         let subject = Subject { who, verb };
-        let fits = |on: Option<NodeId>, peer: Option<NodeId>| {
-            Ok(times.fit(events.count(|event| {
-                is_server(event.on, on)
-                    && is_server(event.peer, peer)
-                    && (!is_past || subjects.chosen.includes(event.on))
-                    && peers.chosen.includes(event.peer)
-            })))
+        let count = |on: Option<NodeId>, peer: &Reading| {
+            events.count(|event| {
+                is_server(event.on, on) && (!is_past || subjects.chosen.includes(event.on)) && peer.includes(event.peer)
+            })
+        };
+        let fits_peer = |on, peer| Ok(times.fit(count(on, &Reading::Servers(vec![peer]))));
+        let fits = |on: Option<NodeId>| {
+            let claim = if times.is_upper_bound() {
+                Polarity::Negated
+            } else {
+                Polarity::Positive
+            };
+            let others = self.peers().into_iter().flat_map(|who| who.others_with_role(world));
+            let others = others.filter(|&peer| Some(peer) != on).map(|peer| fits_peer(on, peer));
+            claim.for_role(Ok(times.fit(count(on, &peers.chosen))), others)
         };
         match self.peers() {
             // In "got a vote from everybody", the event must involve each server of the group.
@@ -60,13 +68,21 @@ impl EventFilter {
                     id: on,
                     supports_itself: self.is_own_support(on, Side::Subject, context),
                 };
-                group.holds_for_others(counterpart, world, |peer| fits(Some(on), Some(peer)))
+                group.holds_for_others(counterpart, world, |peer| fits_peer(Some(on), peer))
             }),
             // "somebody crashed twice" adds up the events of all servers.
-            _ if *who == ServerSelector::Anybody => verb.apply(fits(None, None)),
+            _ if *who == ServerSelector::Anybody => verb.apply(fits(None)),
             peers => {
-                let counterpart = Counterpart::among(peers, world, |id| self.is_own_support(id, Side::Peer, context));
-                subject.holds(counterpart, world, |on| fits(Some(on), None))
+                let supports_itself = |id| self.is_own_support(id, Side::Peer, context);
+                let counterpart = Counterpart::among(peers, world, supports_itself);
+                let verdict = subject.holds(counterpart, world, |on| fits(Some(on)));
+                subject.check_other_counterparts(verdict, peers, world, |id| {
+                    let counterpart = Counterpart {
+                        id,
+                        supports_itself: supports_itself(id),
+                    };
+                    subject.holds(Some(counterpart), world, |on| fits_peer(Some(on), id))
+                })
             }
         }
     }
@@ -124,12 +140,20 @@ impl ClientState {
             &Readings::of(by.as_ref(), world),
             &Readings::of(to.as_ref(), world),
         )?;
-        polarity.involves(by.as_ref(), world, |by| {
-            polarity.involves(to.as_ref(), world, |to| {
-                let [by, to] = [by, to].map(|who| Readings::of(who, world).chosen);
-                Ok(times.fit(events.count(|event| by.includes(event.on) && to.includes(event.peer))))
+        let verdict = |claim: Polarity| {
+            polarity.involves(by.as_ref(), world, |by| {
+                polarity.involves(to.as_ref(), world, |to| {
+                    let [by, to] = [by, to].map(|who| Readings::of(who, world).chosen);
+                    let count = events.count(|event| by.includes(event.on) && to.includes(event.peer));
+                    claim.apply(Ok(times.fit(count)))
+                })
             })
-        })
+        };
+        if times.is_upper_bound() {
+            // The result is also unknown if only another server with the role exceeds the bound.
+            verdict(Polarity::Negated)?;
+        }
+        verdict(Polarity::Positive)
     }
 }
 

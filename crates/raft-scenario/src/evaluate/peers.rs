@@ -11,12 +11,15 @@
 //!
 //! The caller applies the negation. So for a negated list, this module reports whether *any* of its servers matches.
 //! Results are [`Truth`]s, in which an error means "unknown".
+//!
+//! "a follower", "a candidate" and "the crashed server" mean the first such server. If only another one matches, both
+//! the condition and its negation are unknown.
 
 use raft_core::NodeId;
 use raft_sim::World;
 
 use crate::server_selector::ServerSelector;
-use crate::truth::{self, Truth};
+use crate::truth::{self, Truth, Unknown};
 
 /// Whether a condition is inside a negation. As in English, "sent a vote to S2, S3" means both servers, and "never sent
 /// a vote to S2, S3" means neither.
@@ -32,6 +35,19 @@ impl Polarity {
             Polarity::Positive => truth,
             Polarity::Negated => truth::not(truth),
         }
+    }
+
+    /// The verdict for the `first` server with a role, unless one of the `others` casts doubt on it.
+    ///
+    /// A positive claim is settled if the first server fits. A negative one, such as "cannot reach a follower", can
+    /// mean one follower or all of them, so they must all agree.
+    pub(super) fn for_role(self, first: Truth, mut others: impl Iterator<Item = Truth>) -> Truth {
+        let holds = first?;
+        let is_settled = holds && self == Polarity::Positive;
+        if !is_settled && others.any(|other| other == Ok(!holds) || other == Err(Unknown::UnclearRole)) {
+            return Err(Unknown::UnclearRole);
+        }
+        Ok(holds)
     }
 
     /// Whether these peers must be checked one by one. Otherwise, any of them will do, as for "somebody" or a zone.
@@ -52,11 +68,11 @@ impl Polarity {
         world: &World,
         any_matches: impl Fn(Option<&ServerSelector>) -> Truth,
     ) -> Truth {
+        let matches = |id| any_matches(Some(&ServerSelector::Server(id)));
         match peers {
-            Some(peers) if self.checks_each(peers) => {
-                peers.holds_for(world, |id| any_matches(Some(&ServerSelector::Server(id))))
-            }
-            _ => any_matches(peers),
+            Some(who) if self.checks_each(who) => who.holds_for(world, matches),
+            Some(who) => Polarity::Positive.for_role(any_matches(peers), who.others_with_role(world).map(matches)),
+            None => any_matches(None),
         }
     }
 
@@ -70,5 +86,12 @@ impl Polarity {
                 Ok(actual.is_some_and(|id| selector.ids(world).contains(&id)))
             }
         })
+    }
+}
+
+impl ServerSelector {
+    /// Like [`ServerSelector::holds_for`], for the servers after a verb.
+    pub(super) fn holds_for_peers(&self, world: &World, holds: impl Fn(NodeId) -> Truth) -> Truth {
+        Polarity::Positive.for_role(self.holds_for(world, &holds), self.others_with_role(world).map(&holds))
     }
 }

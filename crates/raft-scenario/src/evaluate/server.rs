@@ -9,6 +9,7 @@ use raft_sim::{Server, World, kv};
 
 use super::{Context, Counterpart, Polarity};
 use crate::condition::{Belief, ServerState};
+use crate::server_selector::ServerSelector;
 use crate::tally::key_and_value;
 use crate::truth::{self, Truth, Unknown};
 
@@ -36,6 +37,7 @@ impl ServerState {
         let role = node.map(Node::role);
         let leader = node.and_then(Node::leader_state);
         let in_term = |term: &Option<Term>| term.is_none() || *term == node.map(Node::current_term);
+        let other_peers = |who: &ServerSelector| who.others_with_role(world).filter(move |&peer| peer != id);
         Ok(match self {
             Self::Not(state) => !state.evaluate(id, Polarity::Negated, context)?,
             Self::Leads(term) => leader.is_some() && in_term(term),
@@ -44,7 +46,7 @@ impl ServerState {
             Self::Follows(None) => matches!(role, Some(Role::Follower(_))),
             Self::Follows(who) => polarity.refers_to(who.as_ref(), role.and_then(followed_leader), world)?,
             Self::FollowsInTerm(who, term) => {
-                Self::Follows(who.clone()).evaluate(id, polarity, context)? && in_term(&Some(*term))
+                in_term(&Some(*term)) && Self::Follows(who.clone()).evaluate(id, polarity, context)?
             }
             Self::Waits => matches!(role, Some(Role::Follower(follower)) if follower.waits_to_stand),
             Self::IsDown => server?.node().is_none(),
@@ -65,11 +67,17 @@ impl ServerState {
             Self::Reaches(who, is_reachable) => {
                 let fits = |peer| Ok(world.network().is_cut(id, peer) != *is_reachable);
                 // A server always reaches itself.
-                if who.ids(world) == [id] {
+                let first = if who.ids(world) == [id] {
                     *is_reachable
                 } else {
                     who.holds_for_others(Counterpart::supportive(server?.id()), world, fits)?
-                }
+                };
+                let claim = if *is_reachable {
+                    Polarity::Positive
+                } else {
+                    Polarity::Negated
+                };
+                claim.for_role(Ok(first), other_peers(who).map(fits))?
             }
             Self::IsIsolated => is_cut_off(server?.id(), &[id], world),
             Self::InTerm(term) => term_of(server?) == *term,
@@ -83,9 +91,11 @@ impl ServerState {
                 (is_durable || !on_disk) && has_entry(server?, *index, *term)?
             }
             Self::Log(terms) => has_log(server?, terms)?,
-            Self::SameLog(who) => who.holds_for_others(Counterpart::supportive(id), world, |peer| {
-                Ok(tally.have_same_log(server?, existing(peer)?))
-            })?,
+            Self::SameLog(who) => {
+                let fits = |peer| Ok(tally.have_same_log(server?, existing(peer)?));
+                let first = who.holds_for_others(Counterpart::supportive(id), world, fits);
+                Polarity::Positive.for_role(first, other_peers(who).map(fits))?
+            }
             Self::Logged(key, value) => has_logged(server?, key, value, context)?,
             Self::LoggedAnyValue => has_logged_any_value(server?, context)?,
             Self::AnyValue => has_any_value(server?, context)?,
@@ -110,20 +120,20 @@ impl Belief {
             Belief::Members(members) => Ok(members.equal_to(&server.configuration())),
             Belief::Member(who, membership) => {
                 let configuration = server.configuration();
-                who.holds_for(world, |id| Ok(membership.applies_to(id, &configuration)))
+                who.holds_for_peers(world, |id| Ok(membership.applies_to(id, &configuration)))
             }
             Belief::LeadsItself => Ok(leader.is_some()),
             Belief::Leader(who) => polarity.refers_to(who.as_ref(), node.and_then(Node::leader), world),
-            Belief::HasEntry(who, index) => who.holds_for(world, |id| {
+            Belief::HasEntry(who, index) => who.holds_for_peers(world, |id| {
                 if id == server.id() {
                     return Ok(!who.is_any() && leader.is_some() && server.log().last_index() >= *index);
                 }
                 Ok(progress(id)?.is_some_and(|peer| peer.match_index >= *index))
             }),
-            Belief::NextIndex(who, index) => who.holds_for(world, |id| {
+            Belief::NextIndex(who, index) => who.holds_for_peers(world, |id| {
                 Ok(progress(id)?.is_some_and(|peer| peer.next_index == *index))
             }),
-            Belief::MatchIndex(who, index) => who.holds_for(world, |id| {
+            Belief::MatchIndex(who, index) => who.holds_for_peers(world, |id| {
                 Ok(progress(id)?.is_some_and(|peer| peer.match_index == *index))
             }),
         }

@@ -63,10 +63,8 @@ impl Subject<'_> {
         is_true_of: impl Fn(NodeId) -> Truth,
     ) -> Truth {
         let Subject { who, verb } = self;
-        // A server that the script names is asked even about itself.
-        let may_leave_out = who.is_any() || who.is_group();
         let plain = match counterpart {
-            Some(counterpart) if may_leave_out => who.holds_for_others(counterpart, world, &is_true_of),
+            Some(counterpart) if self.leaves_out_counterpart() => who.holds_for_others(counterpart, world, &is_true_of),
             _ => who.holds_for(world, &is_true_of),
         };
         if verb.apply(plain)? {
@@ -74,12 +72,33 @@ impl Subject<'_> {
             return Ok(verb == Polarity::Positive || !who.ids(world).is_empty());
         }
         // "a follower has x=1" could also mean any follower.
-        let mut others = who.all_with_role(world).into_iter().skip(1);
         let is_counterpart = |id| counterpart.is_some_and(|counterpart| counterpart.id == id);
-        if others.any(|id| !is_counterpart(id) && verb.apply(is_true_of(id)) == Ok(true)) {
-            return Err(Unknown::UnclearRole);
+        let others = who.others_with_role(world).filter(|&id| !is_counterpart(id));
+        Polarity::Positive.for_role(Ok(false), others.map(|id| verb.apply(is_true_of(id))))
+    }
+
+    /// A server that the script names is asked even about itself.
+    fn leaves_out_counterpart(self) -> bool {
+        self.who.is_any() || self.who.is_group()
+    }
+
+    /// Checks a group's `verdict` against the other servers that the role after the verb could mean. Asking each member
+    /// is not enough: in "a majority can reach a candidate", each candidate counts toward its own majority.
+    pub(super) fn check_other_counterparts(
+        self,
+        verdict: Truth,
+        peers: Option<&ServerSelector>,
+        world: &World,
+        verdict_for: impl Fn(NodeId) -> Truth,
+    ) -> Truth {
+        match peers {
+            Some(peers) if self.leaves_out_counterpart() => {
+                let others = peers.others_with_role(world).map(|id| self.verb.apply(verdict_for(id)));
+                self.verb
+                    .apply(Polarity::Positive.for_role(self.verb.apply(verdict), others))
+            }
+            _ => verdict,
         }
-        Ok(false)
     }
 }
 
@@ -92,6 +111,11 @@ impl ServerSelector {
             Self::Crashed => Self::AllWith(Status::Crashed).ids(world),
             _ => Vec::new(),
         }
+    }
+
+    /// If this stands for the first of the servers with a role, the rest of them.
+    pub(super) fn others_with_role(&self, world: &World) -> impl Iterator<Item = NodeId> + use<> {
+        self.all_with_role(world).into_iter().skip(1)
     }
 
     /// Like [`ServerSelector::holds_for`], for a relation with the counterpart.
