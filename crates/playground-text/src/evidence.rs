@@ -22,6 +22,11 @@ crate::texts! {
     in_pre_vote(event: Text) = "{event} (a pre-vote)", "{event}（预投票）";
     of_kind(event: Text, kind: &str) = "{event} ({kind})", "{event}（{kind}）";
 
+    with_reason(event: Text, why: Text) = "{event}. {why}", "{event}。{why}";
+    local_reads_are_exempt(condition: &str) =
+        "Local reads may be stale, so the linearizability check ignores them. To expect a stale read, write \"{condition}\".",
+        "本地读本来就可能读到旧值，所以不参与线性一致性检查。要断言读到了旧值，请写“{condition}”。";
+
     waits_for(client, server) = "c{client} is still waiting; it last sent its request to {server:name}.",
         "C{client} 仍在等待，它最近一次把请求发给了 {server:name}。";
     waits_for_crashed(client, server) = "c{client} is still waiting; it last sent its request to {server:name}, which is down.",

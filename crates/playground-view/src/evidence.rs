@@ -3,8 +3,9 @@
 use playground_text::{Text, evidence as words, situations};
 use raft_core::{NodeId, Reason};
 use raft_scenario::{CountedEvents, Evidence, Sample, WaitingClient};
-use raft_sim::{EventId, EventKind};
+use raft_sim::{Event, EventId, EventKind};
 
+use crate::explain::decision::Decision;
 use crate::explain::event::generic_text;
 
 /// A line can join any number of conditions about events. Only the first few are shown.
@@ -33,6 +34,15 @@ pub fn describe_evidence(evidence: &Evidence) -> Vec<Text> {
     if !evidence.events.is_empty() && evidence.events.iter().all(|events| events.total == 0) {
         sentences.push(words::counted_none());
         sentences.extend(list(&evidence.events[0].others, evidence.opening_end).map(words::not_counted));
+    }
+    sentences.extend(
+        evidence
+            .denials
+            .iter()
+            .filter_map(|denial| describe_denial(&denial.event)),
+    );
+    if evidence.has_exempt_reads {
+        sentences.push(words::local_reads_are_exempt("a client was told a stale value"));
     }
     sentences.extend(evidence.waiting.iter().map(describe_wait));
     if let Some(leader) = evidence.waiting.iter().find_map(|client| client.leader) {
@@ -63,6 +73,14 @@ fn list(samples: &[Sample], opening_end: Option<EventId>) -> Option<Text> {
         }
     };
     samples.iter().map(describe).reduce(situations::semicolon)
+}
+
+fn describe_denial(event: &Event) -> Option<Text> {
+    let EventKind::Because(reason) = &event.kind else {
+        return None;
+    };
+    let Decision { what, why, .. } = Decision::of(event.server?, reason);
+    Some(words::with_reason(words::event_at(what, event.at.0), why?))
 }
 
 fn describe_wait(client: &WaitingClient) -> Text {

@@ -84,3 +84,45 @@ fn a_waiting_client_is_traced_to_its_server() {
         ],
     );
 }
+
+#[test]
+fn a_lost_election_names_the_votes_that_are_still_denied() {
+    let denials = |later: &str, condition: &str| {
+        let script = format!(
+            "version: 2\ntitle: t\nservers: 3\nleader: S1\ntimeouts: manual\n\
+             at 0 ms: isolate S3; write k=1 to S1\n+100 ms: rejoin S3; time out S3\n\
+             {later}+100 ms: expect {condition}"
+        );
+        let failures = Scenario::parse(&script).unwrap().play().failures;
+        let sentences = describe_evidence(&failures[0].evidence);
+        let sentences = sentences.iter().map(|text| text.text(Lang::En));
+        sentences
+            .filter(|text| text.contains("refused to vote for S3") && text.contains("log"))
+            .count()
+    };
+    for condition in [
+        "S3 leads",
+        "S2 or S3 was elected",
+        "the leader leads",
+        "S3 has 2 votes",
+        "S1 follows S3",
+    ] {
+        assert_eq!(denials("", condition), 2, "{condition}");
+    }
+    assert_eq!(denials("", "S2 leads"), 0);
+    let victory = "+100 ms: time out S1\n+300 ms: time out S3\nwhen S3 leads: crash S3\n";
+    assert_eq!(denials(victory, "S3 leads"), 0);
+}
+
+#[test]
+fn a_missing_violation_mentions_that_local_reads_are_exempt() {
+    check(
+        "at 0 ms: read k locally by c1 to S2\n+100 ms: expect violated linearizability",
+        &["Local reads may be stale, so the linearizability check ignores them. \
+           To expect a stale read, write \"a client was told a stale value\"."],
+    );
+    check(
+        "at 0 ms: read k by c1 to S1\n+100 ms: expect violated linearizability",
+        &[],
+    );
+}

@@ -16,7 +16,7 @@ mod participant;
 mod queries;
 
 use std::cell::{Cell, RefCell};
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
 use raft_core::session::{ClientId, Serial};
@@ -26,7 +26,7 @@ use crate::condition::{ClientState, Condition, EventFilter, ServerEvent, ServerS
 use crate::message_filter::{MessageFate, MessageFilter};
 use epoch::Count;
 use participant::Participants;
-use raft_sim::{InFlight, MessageId, Operation, World, kv};
+use raft_sim::{Event, InFlight, MessageId, Operation, World, kv};
 
 pub use epoch::Sample;
 pub(crate) use epoch::{Epoch, SAMPLES_MAX};
@@ -83,6 +83,9 @@ pub(crate) struct LatestState {
     participants: Participants,
     /// The servers that have ever campaigned with their own vote.
     self_voters: BTreeSet<NodeId>,
+    /// By candidate and voter: the latest denial of a vote or pre-vote, unless a grant or a victory has followed it.
+    denials: BTreeMap<(NodeId, NodeId), Event>,
+    has_local_reads: bool,
     /// The latest call of each client.
     calls: HashMap<ClientId, (Serial, Operation)>,
     /// The latest answer to each client.
@@ -248,6 +251,16 @@ impl EventTally {
 impl LatestState {
     pub(crate) fn has_voted_for_itself(&self, id: NodeId) -> bool {
         self.self_voters.contains(&id)
+    }
+
+    /// The denials that stand in a candidate's way, at most one from each voter.
+    pub(crate) fn denials_of(&self, id: NodeId) -> impl Iterator<Item = &Event> {
+        let denials = self.denials.iter();
+        denials.filter_map(move |(&(candidate, _), event)| (candidate == id).then_some(event))
+    }
+
+    pub(crate) fn has_local_reads(&self) -> bool {
+        self.has_local_reads
     }
 
     /// The latest answer to a client.

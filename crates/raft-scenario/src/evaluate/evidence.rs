@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::NodeId;
-use raft_sim::{Call, Client, ClientId, EventId, World};
+use raft_sim::{Call, Client, ClientId, EventId, Property, World};
 
 use super::Context;
 use super::events::{Reading, Readings};
-use crate::condition::{ClientState, Condition, ServerState};
+use crate::condition::{ClientState, Condition, EventFilter, ServerEvent, ServerState};
 use crate::server_selector::ServerSelector;
 use crate::tally::{Events, SAMPLES_MAX, Sample};
 
@@ -24,6 +24,10 @@ pub struct Evidence {
     /// The last event of the election that `leader:` asks for.
     pub opening_end: Option<EventId>,
     pub waiting: Vec<WaitingClient>,
+    /// The first few votes that are still denied to the servers that should have won them.
+    pub denials: Vec<Sample>,
+    /// Whether a violation of linearizability was expected in a history with local reads, which that property exempts.
+    pub has_exempt_reads: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -67,6 +71,9 @@ impl Evidence {
             .filter(|condition| are_all_true || !is_true(condition))
         {
             collector.add(condition);
+            if !are_all_true {
+                collector.add_obstacles(condition);
+            }
         }
         Evidence {
             waiting: waiting_clients(&collector.clients, context.world),
@@ -124,6 +131,40 @@ impl Collector<'_> {
             }
             _ => {}
         }
+    }
+
+    /// Notes what may have kept a condition from coming true, although the condition does not ask about it.
+    fn add_obstacles(&mut self, condition: &Condition) {
+        use ServerState::{Follows, HasVotes, IsTheLeader, Leads, VotedFor};
+        match condition {
+            Condition::Either(groups) => groups.iter().flatten().for_each(|part| self.add_obstacles(part)),
+            Condition::Server(candidate, Leads(_) | IsTheLeader | HasVotes(_))
+            | Condition::Server(_, Follows(Some(candidate)) | VotedFor(Some(candidate)))
+            | Condition::Happened(candidate, EventFilter::Event(ServerEvent::Elected(_), _))
+            | Condition::Happened(_, EventFilter::Event(ServerEvent::Granted, Some(candidate))) => {
+                self.add_denials(candidate);
+            }
+            Condition::Violated(properties) if properties.contains(&Property::Linearizability) => {
+                self.evidence.has_exempt_reads = self.context.tally.latest().has_local_reads();
+            }
+            _ => {}
+        }
+    }
+
+    fn add_denials(&mut self, candidates: &ServerSelector) {
+        let Context { world, tally, .. } = self.context;
+        let ids = match candidates {
+            ServerSelector::Leader if world.leader().is_none() => ServerSelector::Anybody.ids(world),
+            _ => candidates.ids(world),
+        };
+        let events = ids.into_iter().flat_map(|id| tally.latest().denials_of(id)).cloned();
+        let samples: Vec<Sample> = events
+            .map(|event| Sample {
+                event,
+                message_kind: None,
+            })
+            .collect();
+        keep_earliest(&mut self.evidence.denials, &samples);
     }
 
     /// A subject that names no server leaves out a single peer, as in "nobody can reach S1".

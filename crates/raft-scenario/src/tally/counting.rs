@@ -83,7 +83,10 @@ impl EventTally {
     fn count_event(&mut self, event: &Event, world: &World) {
         let on = event.server;
         match &event.kind {
-            EventKind::Because(reason) => self.count_reason(event, *reason),
+            EventKind::Because(reason) => {
+                self.count_reason(event, *reason);
+                self.track_denials(event, *reason, world);
+            }
             EventKind::Applied {
                 index,
                 term,
@@ -142,6 +145,7 @@ impl EventTally {
                 serial,
                 operation,
             } => {
+                self.latest.has_local_reads |= !operation.is_linearizable();
                 self.latest.calls.insert(*client, (*serial, operation.clone()));
             }
             EventKind::Returned {
@@ -215,6 +219,22 @@ impl EventTally {
             _ => return,
         };
         self.add_event_with_peer(kind, event, peer);
+    }
+
+    /// Remembers the denials that can explain why a server has not been elected.
+    fn track_denials(&mut self, event: &Event, reason: Reason, world: &World) {
+        let Some(on) = event.server else { return };
+        let denials = &mut self.latest.denials;
+        match reason {
+            Reason::VoteDenied { to, .. } | Reason::PreVoteDenied { to, .. } if world.leader() != Some(to) => {
+                denials.insert((to, on), event.clone());
+            }
+            Reason::VoteGranted { to, .. } | Reason::PreVoteGranted { to, .. } => {
+                denials.remove(&(to, on));
+            }
+            Reason::Elected { .. } => denials.retain(|&(candidate, _), _| candidate != on),
+            _ => {}
+        }
     }
 
     /// Counts a refusal that a client received. The peer is the server to which the client was redirected, if any.
