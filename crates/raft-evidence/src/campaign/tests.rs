@@ -67,6 +67,7 @@ fn limits_of_raft_are_not_reported() {
     run(1280062822).expect("a former member that is added again passes on a removed server's term");
     run(2320090687).expect("a successor may campaign in a term that a removed server has started too");
     run(88310366).expect("a member that has the removal, but not its commit, adopts the removed server's term");
+    run(111710684).expect("a server that missed its removal times out just after it is added again");
 }
 
 /// These seeds reach their situations only if a deposed leader leaves its pending writes unanswered.

@@ -13,6 +13,8 @@ pub(super) struct Membership {
     pub(super) searched_up_to: Index,
     /// For each former member, the index of the committed entry that removed it.
     pub(super) removed_at: BTreeMap<NodeId, Index>,
+    /// Like `removed_at`, but it keeps the servers that have been added again.
+    pub(super) last_removed_at: BTreeMap<NodeId, Index>,
 }
 
 impl Membership {
@@ -44,6 +46,7 @@ impl Membership {
             if let Payload::Configuration(configuration) = &entry.payload {
                 let gone = self.committed.members().filter(|&id| !configuration.contains(id));
                 self.removed_at.extend(gone.map(|id| (id, index)));
+                self.last_removed_at.extend(&self.removed_at);
                 self.removed_at.retain(|&id, _| !configuration.contains(id));
                 self.committed = configuration.clone();
             }

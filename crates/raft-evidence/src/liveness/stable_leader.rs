@@ -5,14 +5,15 @@
 //! - No server in the group may time out, and no server outside it may raise its term by timing out.
 //! - A leadership transfer must succeed if its target is in the group and has all entries.
 //! - As an exception, a removed server that has missed its removal may campaign, up to [`CAMPAIGNS_MAX`] times.
+//!   If it is added again, it may still do so while the leader's first message is on its way.
 //! - The terms that such a server starts must not depose the leader.
 //!
 //! A *disturbance* is a change to the servers, links, clocks or settings, after which elections are allowed again.
 
 use std::collections::BTreeMap;
 
-use raft_core::{Index, Term};
-use raft_sim::{NodeId, World};
+use raft_core::{Index, Round, Term};
+use raft_sim::{NodeId, Packet, World};
 
 use super::signals::Signal;
 use super::{LivenessChecker, Outage};
@@ -103,7 +104,8 @@ impl LivenessChecker {
         let is_removed = self.leadership.was_led && is_in_group && !self.membership.is_member(world, server);
 
         let can_disrupt = is_in_group || has_raised_term;
-        let is_expected = is_removed && self.may_have_missed_removal(server, next_term, world);
+        let gets_no_heartbeats = is_removed || (is_in_group && self.is_being_added_again(server, world));
+        let is_expected = gets_no_heartbeats && self.may_have_missed_removal(server, next_term, world);
         if self.leadership.is_led && can_disrupt && !is_expected {
             return Err(Outage::NeedlessTimeout);
         }
@@ -122,6 +124,25 @@ impl LivenessChecker {
         Ok(())
     }
 
+    /// Whether a server that never learned of its removal is a member again, and the leader is only now contacting it.
+    /// Its election timer is then still running from the time when nobody owed it a heartbeat.
+    fn is_being_added_again(&self, server: NodeId, world: &World) -> bool {
+        let leader = world.leader().and_then(|id| world.node_of(id));
+        let (Some(leader), Some(node)) = (leader, world.node_of(server)) else {
+            return false;
+        };
+        let removal = self.membership.last_removed_at.get(&server);
+        let progress = leader.leader_state().and_then(|state| state.progress.get(server));
+        let is_from_leader = |packet: &Packet| match packet {
+            Packet::Raft(message) => message.from == leader.id() && message.to == server,
+            _ => false,
+        };
+        removal.is_some_and(|&index| node.commit_index() < index)
+            && leader.configuration().contains(server)
+            && progress.is_some_and(|peer| peer.acked_round == Round::NONE)
+            && world.in_flight().any(|in_flight| is_from_leader(&in_flight.packet))
+    }
+
     /// The leader normally tells a removed server of its removal. The server can miss that message if it was away, if
     /// the leader has changed, or if the leader has compacted entries that the server lacks. It then learns of the
     /// removal by campaigning.
@@ -129,7 +150,7 @@ impl LivenessChecker {
         // Entries up to `unsettled_until` were committed before every server had recovered from the last disturbance.
         let may_have_been_away = self
             .membership
-            .removed_at
+            .last_removed_at
             .get(&server)
             .is_some_and(|&index| index <= self.unsettled_until);
         let has_new_leader = self.leadership.leader.is_none_or(|(_, term)| term.next() != next_term);

@@ -133,7 +133,30 @@ fn a_needless_timeout_is_reported() {
     let (verdict, mut checker, world) = check_cluster(cluster_of(3), &[]);
     assert_eq!(verdict, Ok(()));
 
-    // Pretend that a follower of the healthy leader has timed out.
+    assert_eq!(pretend_timeout(&mut checker, &world), Err(Outage::NeedlessTimeout));
+}
+
+#[test]
+fn a_server_that_knew_of_its_removal_may_not_time_out_when_added_again() {
+    let change = Change::Remove(NodeId(2));
+    let (verdict, mut checker, mut world) = check_cluster(cluster_of(3), &[(1_000, Command::ChangeMembers { change })]);
+    assert_eq!(verdict, Ok(()));
+
+    let change = Change::AddVoter(NodeId(2));
+    world.command(&Command::ChangeMembers { change }, &mut checker);
+    // Before and after the leader's first message arrives.
+    for wait_ms in [1, 100] {
+        let until = world.now().after_us(wait_ms * MS);
+        checker.advance(&mut world, until).unwrap();
+        assert_eq!(
+            pretend_timeout(&mut checker.clone(), &world),
+            Err(Outage::NeedlessTimeout)
+        );
+    }
+}
+
+/// The checker's verdict if server 2 were to time out now.
+fn pretend_timeout(checker: &mut LivenessChecker, world: &World) -> Result<(), Outage> {
     let term = world.server(NodeId(2)).unwrap().node().unwrap().current_term().next();
     checker.record(&Event {
         id: EventId(0),
@@ -145,8 +168,7 @@ fn a_needless_timeout_is_reported() {
         server: Some(NodeId(2)),
         kind: EventKind::Because(Reason::ElectionTimedOut { term, waited_us: 0 }),
     });
-
-    assert_eq!(checker.check(&world), Err(Outage::NeedlessTimeout));
+    checker.check(world)
 }
 
 #[test]
