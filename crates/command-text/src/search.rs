@@ -42,6 +42,9 @@ playground_text::texts! {
     nothing_found(seconds, played) =
         "Nothing found in {seconds} s. {played}",
         "用时 {seconds} 秒，没有发现问题。{played}";
+    only_warnings(seconds, count: u64, played) =
+        "No seed failed in {seconds} s, but see the {count|warning|warnings} above. {played}",
+        "用时 {seconds} 秒，运行的种子全部通过，但有 {count} 条警告，见上文。{played}";
     interrupted(seconds, passed) = "Interrupted after {seconds} s: {passed}.", "运行 {seconds} 秒后被中断：{passed}。";
     time_limit(summary, passed, next, left) =
         "{summary}\nStopped at the default time limit: {passed}. To run the rest, use --from {next} --seeds {left}",

@@ -8,6 +8,7 @@
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::{Duration, Instant};
 use std::{fs, thread};
@@ -37,6 +38,7 @@ pub(super) struct Reporter<'a> {
     signals: &'a Signals,
     pub(super) status: &'a Status,
     began: Instant,
+    warnings_printed: AtomicU64,
 }
 
 /// Runs a command while its progress is shown and signals are caught. After a signal, this ends the process instead of
@@ -60,6 +62,7 @@ pub(super) fn with_reporter(flags: &ArgMatches, command: impl FnOnce(&Reporter<'
             signals,
             status,
             began,
+            warnings_printed: AtomicU64::new(0),
         })
     });
     status.clear();
@@ -133,11 +136,14 @@ impl Reporter<'_> {
         self.signals.has_arrived()
     }
 
-    /// Reports a search that found nothing. `played` describes the totals.
+    /// Reports a search in which no seed failed. `played` describes the totals.
     pub(super) fn report_pass(&self, totals: &Totals, played: &str, options: &Options) -> ExitCode {
         let seconds = format!("{:.1}", self.began.elapsed().as_secs_f64());
         let passed = seeds_passed(totals.seeds, options);
-        let summary = texts::nothing_found(&seconds, played);
+        let summary = match self.warnings_printed.load(Ordering::Relaxed) {
+            0 => texts::nothing_found(&seconds, played),
+            count => texts::only_warnings(&seconds, count, played),
+        };
         let next = options.seeds.start + totals.seeds;
         let left = options.seeds.end.saturating_sub(next);
         if self.is_interrupted() {
@@ -186,6 +192,8 @@ impl Reporter<'_> {
     /// Unless a seed has failed, one warning is shown in full and saved on request. The others get a line each, and
     /// the flags that save them.
     fn print_warnings(&self, warnings: &[Warned], has_failed: bool, first_seed: u64) {
+        self.warnings_printed
+            .fetch_add(warnings.len() as u64, Ordering::Relaxed);
         // Seed 0 is part of every search, so its warnings must not displace the one that `--from` asks for.
         let preferred = warnings
             .iter()

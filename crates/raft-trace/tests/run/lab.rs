@@ -285,7 +285,8 @@ fn unusual_but_correct_habits_pass_in_a_lab() {
         "package raft\n\ntype Command interface{}\n\nfunc onlyForTests(*config) {}\n",
     );
 
-    project.expect("--seeds 100", exit::SUCCESS, "Nothing found");
+    // Overwriting the vote with the leader does no harm, but gets a warning.
+    project.expect("--seeds 100", exit::SUCCESS, "No seed failed");
 
     // Without its goroutines, the solution never sends anything.
     project.edit("raft.go", "rf.run()", "");

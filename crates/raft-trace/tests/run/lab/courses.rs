@@ -82,6 +82,8 @@ fn a_reused_reply_is_a_warning_in_a_lab() {
         "Reply.Term is already set when labgob decodes into it",
     );
     assert!(text.contains(&format!("{line} in campaignIfDue")), "{text}");
+    assert!(text.contains("but see the warning above"), "{text}");
+    assert!(!text.contains("Nothing found"), "{text}");
 }
 
 #[test]
