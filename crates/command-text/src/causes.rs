@@ -22,7 +22,7 @@ playground_text::texts! {
     not_answered = "a server does not reply to a committed write", "写入提交后，节点没有回复客户端";
     postponed =
         "a server resets its election timer when it refuses a vote, so candidates that cannot win keep the others from running. Reset it only when granting a vote",
-        "节点拒绝投票时也重置了选举计时器，于是赢不了的 Candidate 让其他节点一直无法参选。应当只在投出选票时重置";
+        "节点拒绝投票时也重置了选举定时器，于是赢不了的 Candidate 让其他节点一直无法参选。应当只在投出选票时重置";
     postponed_wake(server) =
         "{server} refused a vote and postponed its `wake`",
         "{server} 拒绝投票，却推迟了自己的 `wake`";
@@ -33,7 +33,7 @@ playground_text::texts! {
         "a leader does not advance its commit index, or followers do not adopt it",
         "Leader 没有推进提交位置，或者 Follower 没有跟进";
     not_randomized = "election timeouts are not randomized", "选举超时没有随机化";
-    timer_not_reset = "a timer is not reset", "某个计时器没有重置";
+    timer_not_reset = "a timer is not reset", "某个定时器没有重置";
     votes_missing = "votes are not granted or not counted", "节点不投票，或者选票没有被计入";
     never_steps_down = "an old leader never steps down", "旧 Leader 始终不退位";
     checklist =

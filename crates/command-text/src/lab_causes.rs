@@ -101,7 +101,7 @@ playground_text::texts! {
         "只能看到字段在哪里被修改，看不到局部变量，也无法判断哪个值有误";
     unseen_omissions =
         "the run shows what the code did, but not which line should have done more, or how its timers were set",
-        "只能看到代码做了什么，看不到哪一行漏做了什么，也看不到计时器是如何设置的";
+        "只能看到代码做了什么，看不到哪一行漏做了什么，也看不到定时器是如何设置的";
     unseen_conditions =
         "the run shows where fields changed, but not the conditions that led there",
         "只能看到字段在哪里被修改，看不到执行到那里的条件";

@@ -11,7 +11,7 @@ playground_text::texts! {
     no_heartbeats = "a leader sends no heartbeats, or sends them too rarely", "Leader 不发心跳，或者心跳间隔太长";
     timer_not_reset =
         "a follower does not reset its election timer when it hears from the leader",
-        "Follower 收到 Leader 的消息后没有重置选举计时器";
+        "Follower 收到 Leader 的消息后没有重置选举定时器";
     timeout_too_short =
         "the election timeout is sometimes shorter than the time between heartbeats",
         "选举超时有时比心跳间隔还短";
