@@ -33,9 +33,16 @@ impl Session {
         let leader_before = self.world().leader();
         let changes_cluster = action.changes_cluster();
         let before = self.guide_before(&action);
+        let cursor_before = self.timeline().moment();
         self.dispatch(action);
-        self.guide_after(before);
+        self.follow_history();
         let cursor = self.timeline().moment();
+        if cursor != cursor_before {
+            self.place.note_move(cursor);
+        }
+        if let Some(before) = before {
+            self.guide_after(before);
+        }
         let is_in_film = self
             .paced_screening()
             .is_some_and(|screening| screening.is_under_way_at(cursor));
@@ -52,8 +59,7 @@ impl Session {
         self.bench.scenes.invalidate_all();
     }
 
-    /// Clears what this action makes obsolete: the previous action's feedback, a puzzle's reason for refusing a move,
-    /// and the embedding page's wait for a condition.
+    /// Clears the previous action's feedback, and a puzzle's reason for refusing a move.
     fn begin_action(&mut self, action: &Action) {
         self.feedback = Feedback::None;
         self.bench.begin_action(action);
@@ -68,15 +74,13 @@ impl Session {
         ) {
             self.update_screening();
         }
-        self.reading
-            .begin_action(action, self.timeline().moment(), self.stop_condition.is_waiting());
         if let Some(attempt) = self.example.attempt_mut()
             && (action.changes_cluster() || action.moves_time())
         {
             attempt.clear_refusal();
         }
-        if action.changes_cluster() || action.replaces_cluster() {
-            self.stop_condition.interrupt();
+        if action.replaces_cluster() {
+            self.waits_after_lines = false;
         }
     }
 
@@ -89,7 +93,7 @@ impl Session {
             // Playback
             Action::Pause => self.bench.playhead.pause(),
             Action::TogglePlay if self.is_playing() => {
-                self.reading.waits |= self.has_next_line();
+                self.waits_after_lines |= self.has_next_line();
                 self.bench.playhead.pause();
             }
             Action::Resume => self.resume(),
@@ -190,7 +194,7 @@ impl Session {
             Action::OpenExample { example, stop } => self.open_example(example, stop),
             Action::CloseExample => self.return_home(),
             Action::NextStop => self.in_example(ActiveExample::run_to_next_stop),
-            Action::ReplayToStop => self.in_example(ActiveExample::replay_to_stop),
+            Action::ReplayToStop => self.replay_to_stop(),
             Action::SkipToStop => self.skip_to_stop(),
             Action::GoToStop(stop) => self.in_example(|open, bench| open.go_to_stop(stop, bench)),
             Action::GoToMoment(moment) => self.in_example(|open, bench| open.go_to_moment(moment, bench)),
@@ -307,6 +311,7 @@ impl Session {
         let was_on = self.bench.random_faults.take().is_some();
         if !was_on && !self.example.open().is_some_and(ActiveExample::has_task) {
             self.bench.random_faults = Some(RandomFaults::new(self.timeline()));
+            self.forget_episode();
             self.in_example(ActiveExample::leave);
             self.bench.playhead.play();
         }

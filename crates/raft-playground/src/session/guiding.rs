@@ -1,4 +1,4 @@
-//! Begins an episode when the reader takes one of the first steps, and drops it when they leave it.
+//! Begins an episode when the reader takes one of the first steps, and says what the guide tells of it.
 
 use playground_model::Action;
 use playground_model::first_steps::Told;
@@ -7,18 +7,17 @@ use raft_sim::Moment;
 
 use super::Session;
 use super::first_steps::{Before, Episode, Goal};
-use super::reading::stays_in_film;
 use super::screening::Screening;
 
 impl Session {
     fn is_guided(&self) -> bool {
-        let is_driven = self.bench.random_faults.is_some() || self.stop_condition.is_waiting();
+        let is_driven = self.bench.random_faults.is_some() || self.place.stop_condition.is_waiting();
         self.shows_first_steps && self.example.open().is_none() && !is_driven
     }
 
     /// The episode at the cursor, while the reader can see its words. Its end outlasts a look at another tab.
     pub(super) fn episode(&self) -> Option<&Episode> {
-        let episode = self.episode.as_ref()?;
+        let episode = self.place.episode.as_ref()?;
         let cursor = self.timeline().moment();
         let is_shown = cursor == episode.to || (self.is_guided() && (episode.from..episode.to).contains(&cursor));
         is_shown.then_some(episode)
@@ -27,14 +26,14 @@ impl Session {
     /// Where playback will pause for the episode. The client's retry would undo what a partition shows, so those pauses
     /// also apply while the reader looks at another tab, such as the logs.
     pub(super) fn episode_end(&self) -> Option<Moment> {
-        let episode = self.episode.as_ref()?;
+        let episode = self.place.episode.as_ref()?;
         let applies = self.is_guided() || matches!(episode.goal, Goal::Split | Goal::Repair { .. });
         (applies && episode.to > self.timeline().moment()).then_some(episode.to)
     }
 
     /// The episode, once its last line has been shown.
     fn finished_episode(&self) -> Option<&Episode> {
-        let is_over = self.reading.screening.as_ref()?.is_over();
+        let is_over = self.place.screening.as_ref()?.is_over();
         self.episode().filter(|_| is_over)
     }
 
@@ -48,46 +47,49 @@ impl Session {
                 self.timeline().moment(),
                 self.timeline(),
             ));
-        } else if leaves_episode(action) {
-            self.episode = None;
         }
         // An episode that the cursor has passed must not come back.
         let cursor = self.timeline().moment();
-        self.episode.take_if(|episode| episode.to < cursor);
-        (action.changes_cluster() && self.is_guided()).then(|| self.bench.first_steps.before_action(self.timeline()))
+        self.place.episode.take_if(|episode| episode.to < cursor);
+        if !action.changes_cluster() || !self.is_guided() {
+            return None;
+        }
+        let is_over = self.place.screening.as_ref().is_some_and(Screening::is_over);
+        let open_goal = match &self.place.episode {
+            Some(episode) if !is_over => Some(episode.goal.clone()),
+            _ => None,
+        };
+        Some(self.bench.first_steps.before_action(open_goal, self.timeline()))
     }
 
     /// Plans the episode for the action's commands. One that they have interrupted goes on toward the same goal.
-    pub(super) fn guide_after(&mut self, before: Option<Before>) {
+    pub(super) fn guide_after(&mut self, before: Before) {
         let Some(commands) = self.bench.undo_stack.just_recorded() else {
             return;
         };
         let timeline = self.bench.playhead.timeline();
         let recorded = &timeline.recording().commands;
         let (from, _) = recorded[recorded.len() - commands.len()];
-        let was_over = self.reading.screening.as_ref().is_some_and(Screening::is_over);
-        let interrupted = self.episode.take().filter(|_| !was_over);
-        let Some(before) = before else { return };
         let goal = self.bench.first_steps.goal_of(commands, &before, timeline);
-        if let Some(goal) = goal.or(interrupted.map(|episode| episode.goal)) {
+        if let Some(goal) = goal.or(before.open_goal) {
             self.begin_episode(Episode::new(goal, from, timeline));
         }
     }
 
     /// The film begins with the lines about the reader's commands, although the picture shows their result at once.
     fn begin_episode(&mut self, episode: Option<Episode>) {
-        self.episode = episode;
-        self.reading.forget_goals();
-        self.reading.screening = None;
+        self.place.episode = episode;
+        self.forget_goals();
+        self.place.screening = None;
         self.update_screening();
-        if let Some(screening) = &mut self.reading.screening {
+        if let Some(screening) = &mut self.place.screening {
             screening.go_to_start(0);
         }
     }
 
     /// Call this after a command of the embedding page, which expects no pause.
     pub fn forget_episode(&mut self) {
-        self.episode = None;
+        self.place.episode = None;
     }
 
     pub(super) fn told(&self) -> Option<Told> {
@@ -106,13 +108,5 @@ impl Session {
         } else {
             None
         }
-    }
-}
-
-fn leaves_episode(action: &Action) -> bool {
-    match action {
-        Action::Reply(_) => false,
-        Action::CloseExample => true,
-        _ => action.moves_time() && !stays_in_film(action),
     }
 }

@@ -15,11 +15,12 @@
 //! │   ├── RandomFaults     the faults that happen by themselves, if they are on
 //! │   └── SceneCache       the latest scenes
 //! ├── ExampleState         the open example, tour or puzzle, which drives the workbench
-//! ├── Reading              the film of the way to a caption or a goal, and the reader's place in it
-//! ├── Episode              what follows the last of the first steps that the user has taken
+//! ├── Place                what is planned for the history on screen
+//! │   ├── StopCondition    the goal that the embedding page waits for
+//! │   ├── Episode          what follows the last of the first steps that the user has taken
+//! │   └── Screening        the film of the way to a caption or a goal, and how far it has played
 //! ├── Home                 the user's own cluster while an example is open
-//! ├── Questions            "What happens next?" after a command
-//! └── StopCondition        the goal that the embedding page waits for
+//! └── Questions            "What happens next?" after a command
 //! ```
 //!
 //! The session's own methods only connect these parts. `actions` routes actions, `playing` routes frames, `scenes`
@@ -38,6 +39,7 @@ mod link_replay;
 mod opening;
 mod options;
 mod phrases;
+mod place;
 pub(crate) mod playback;
 mod player;
 mod playhead;
@@ -90,10 +92,8 @@ use playground_text::Locale;
 use playground_view::{latest_kinds, lights};
 
 use example::ExampleState;
-use first_steps::Episode;
+use place::Place;
 use questions::Questions;
-use reading::Reading;
-use stop_condition::StopCondition;
 use workbench::Workbench;
 
 #[derive(Debug)]
@@ -104,9 +104,9 @@ pub struct Session {
     prepared_history: Option<Box<Timeline>>,
     home: Option<Box<Home>>,
     questions: Questions,
-    stop_condition: StopCondition,
-    reading: Reading,
-    episode: Option<Episode>,
+    place: Place,
+    /// Whether playback pauses at the end of each line; see `reading`.
+    waits_after_lines: bool,
     has_reduced_motion: bool,
     feedback: Feedback,
     /// Whether the sequence diagram is visible. It is not computed while it is hidden.
@@ -164,14 +164,13 @@ impl Session {
 
     fn with_bench(bench: Workbench) -> Session {
         Session {
+            place: Place::new(bench.playhead.history()),
             bench,
             example: ExampleState::None,
             prepared_history: None,
             home: None,
             questions: Questions::Off,
-            stop_condition: StopCondition::Nothing,
-            reading: Reading::default(),
-            episode: None,
+            waits_after_lines: false,
             has_reduced_motion: false,
             feedback: Feedback::None,
             shows_sequence: false,

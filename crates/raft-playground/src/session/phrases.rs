@@ -18,7 +18,11 @@ impl Session {
         let instruction = instruction.into();
         let commands = instruction.commands(self.timeline());
         let commands = commands.map_err(|error| problem(instruction, &error))?;
+        // The new history shares the way to the goals behind the cursor, so the next goal can continue their passage.
+        let mut goals = std::mem::take(&mut self.place.goals);
+        goals.retain(|&goal| goal <= self.timeline().moment());
         self.update(Action::DoAll(commands));
+        self.place.goals = goals;
         self.forget_episode();
         Ok(())
     }
@@ -36,18 +40,21 @@ impl Session {
     pub fn stop_when<'a>(&mut self, goal: impl Into<Phrase<'a>>) -> Result<(), Text> {
         let goal = goal.into();
         let judge = goal.judge(self.timeline()).map_err(|error| problem(goal, &error))?;
+        // Plan for the history that will play.
+        self.in_example(|open, bench| open.leave_task_to_user(bench));
+        self.follow_history();
         let expected = solved_before(
             &mut judge.clone(),
             self.timeline().recording(),
             self.now_us() + EXPECT_US_MAX,
         );
         self.forget_episode();
-        self.stop_condition = StopCondition::Goal(Box::new(judge), expected);
+        self.place.stop_condition = StopCondition::Goal(Box::new(judge), expected);
         if let Some(expected) = expected {
             if self.bench.playhead.playback.is_paced() {
                 self.bench.playhead.rewind_unreported_commands();
             }
-            self.reading.add_goal(self.timeline().moment(), expected);
+            self.place.add_goal(self.timeline().moment(), expected);
             self.bench.scenes.invalidate_all();
         }
         Ok(())
@@ -66,14 +73,14 @@ impl Session {
 
     /// Cancels [`Session::stop_when`], and lets films play by themselves again.
     pub fn forget_stop(&mut self) {
-        self.stop_condition = StopCondition::Nothing;
-        self.reading.forget_goals();
+        self.place.stop_condition = StopCondition::Nothing;
+        self.forget_goals();
         self.bench.scenes.invalidate_all();
     }
 
     /// How the wait for a goal ended, if it has ended since the last call.
     pub fn take_wait(&mut self) -> Option<Wait> {
-        self.stop_condition.take_wait()
+        self.place.stop_condition.take_wait()
     }
 }
 

@@ -151,8 +151,7 @@ impl Player for Session {
     }
 
     fn watch(&mut self, layers: Layers, locale: Locale) -> bool {
-        let has_other_lines =
-            (self.watched_layers, self.locale) != (layers, locale) && self.reading.screening.is_some();
+        let has_other_lines = (self.watched_layers, self.locale) != (layers, locale) && self.place.screening.is_some();
         if has_other_lines {
             self.bench.scenes.invalidate_all();
         }

@@ -15,6 +15,8 @@
 //! | `skip_to` | a moment | seeks first, then replays what the story lacks |
 //! | `seek_to` | the slider's time | within the history, leaves the story outdated until `complete_story` |
 
+use std::sync::atomic::{AtomicU64, Ordering};
+
 use playground_model::Layers;
 use playground_model::example::Outline;
 use playground_text::Text;
@@ -37,9 +39,22 @@ const SPAN_US_MIN: u64 = 1_000_000;
 /// Another branch can stretch the slider to at most this multiple of the current branch's length.
 const BRANCH_ROOM_MAX: u64 = 20;
 
+/// Names a history for as long as it is on screen. A command, another branch and another cluster each get a new ID,
+/// which no other session has. Moving the cursor keeps it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct HistoryId(u64);
+
+impl HistoryId {
+    fn new() -> HistoryId {
+        static NEXT: AtomicU64 = AtomicU64::new(0);
+        HistoryId(NEXT.fetch_add(1, Ordering::Relaxed))
+    }
+}
+
 #[derive(Debug)]
 pub(crate) struct Playhead {
     timeline: Timeline,
+    history: HistoryId,
     narrator: Narrator,
     /// Whether the story may be incomplete at the cursor; see [`Playhead::complete_story`].
     is_story_outdated: bool,
@@ -57,6 +72,7 @@ impl Playhead {
         let timeline = Timeline::new(config, seed);
         let first_timeout = timeline.next_step_at().unwrap_or_default();
         let mut playhead = Playhead {
+            history: HistoryId::new(),
             narrator: Narrator::new(&timeline),
             is_story_outdated: false,
             user_actions: UserActions::default(),
@@ -71,6 +87,10 @@ impl Playhead {
 
     pub(crate) fn timeline(&self) -> &Timeline {
         &self.timeline
+    }
+
+    pub(crate) fn history(&self) -> HistoryId {
+        self.history
     }
 
     pub(crate) fn into_timeline(self) -> Timeline {
@@ -330,7 +350,7 @@ impl Playhead {
     }
 }
 
-/// Changing the history.
+/// Changing the history. Nothing else can, so these methods alone renew the [`HistoryId`].
 impl Playhead {
     /// Records a command at the cursor. In the past, this begins a new branch.
     pub(crate) fn record(&mut self, command: Command) {
@@ -338,17 +358,23 @@ impl Playhead {
         self.playback.cut();
         self.unreported_from.get_or_insert(self.timeline.moment());
         self.timeline.record(command);
+        self.history = HistoryId::new();
         self.user_actions.add_step(&self.timeline, &mut self.narrator);
     }
 
     pub(crate) fn forget_commands_to_come(&mut self) {
+        let count = self.timeline.recording().commands.len();
         self.timeline.forget_commands_to_come();
+        if self.timeline.recording().commands.len() < count {
+            self.history = HistoryId::new();
+        }
     }
 
     /// Shows another timeline and restarts the story at its cursor. Returns the old timeline.
     pub(crate) fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
         self.narrator = Narrator::new(&timeline);
         self.cut();
+        self.history = HistoryId::new();
         std::mem::replace(&mut self.timeline, timeline)
     }
 
@@ -364,6 +390,7 @@ impl Playhead {
         if !has_switched {
             return false;
         }
+        self.history = HistoryId::new();
         let end = self.timeline.end();
         // The story remains valid up to where the branches diverge.
         if let Some(divergence) = self.timeline.recording().diverges_at(&abandoned) {

@@ -49,7 +49,7 @@ impl Session {
         let waits = self.waits_for_reader();
         let film_us = self.bench.playhead.playback.film_us(elapsed_us);
         if self.running_film().is_some()
-            && let Some(screening) = &mut self.reading.screening
+            && let Some(screening) = &mut self.place.screening
         {
             let (to, is_line_over) = screening.advance(film_us, waits);
             self.bench.playhead.drop_film();
@@ -76,8 +76,7 @@ impl Session {
             return;
         }
         self.bench.take_random_turn();
-        self.stop_condition.interrupt();
-        self.reading.forget_goals();
+        self.follow_history();
         self.in_example(|open, bench| open.follow_cursor(false, bench));
         self.questions.close_if_outdated(&self.bench);
         self.plan();
@@ -104,7 +103,7 @@ impl Session {
     }
 
     pub(super) fn play(&mut self) {
-        self.reading.waits = false;
+        self.waits_after_lines = false;
         self.resume();
     }
 
@@ -133,7 +132,11 @@ impl Session {
     fn brief(&self) -> Brief {
         let now = self.timeline().moment();
         let attempt = self.example.attempt();
-        let passage_stops = [self.run_target(), self.stop_condition.expected(), self.episode_end()];
+        let passage_stops = [
+            self.run_target(),
+            self.place.stop_condition.expected(),
+            self.episode_end(),
+        ];
         let passage_stop = passage_stops.into_iter().flatten().filter(|&stop| stop >= now).min();
         // Playback does not pause for a random turn, but the director cannot see beyond it.
         let turn = self.next_random_turn().filter(|_| now == self.timeline().end());
@@ -160,7 +163,7 @@ impl Session {
     }
 
     pub(super) fn skip_to_stop(&mut self) {
-        let Some(screening) = self.reading.screening.as_mut().filter(|screening| !screening.is_over()) else {
+        let Some(screening) = self.place.screening.as_mut().filter(|screening| !screening.is_over()) else {
             return;
         };
         screening.skip_lines();
@@ -176,7 +179,7 @@ impl Session {
             return self.running_film().map_or_else(of_director, Screening::subtitle);
         }
         // An example that has yet to start shows its title. A script without captions may only set up a cluster.
-        let screening = self.reading.screening.as_ref()?;
+        let screening = self.place.screening.as_ref()?;
         let is_told = screening.was_shown || self.example.open().is_none_or(ActiveExample::has_captions);
         screening.subtitle().filter(|_| screening.has_begun() && is_told)
     }
@@ -185,7 +188,7 @@ impl Session {
     /// embedding page waits for a goal, because those explain the violation themselves.
     pub(super) fn on_violation(&self) -> OnViolation {
         let is_running = self.run_target().is_some() || self.running_film().is_some();
-        if is_running || self.stop_condition.is_waiting() {
+        if is_running || self.place.stop_condition.is_waiting() {
             OnViolation::Continue
         } else {
             OnViolation::Stop
@@ -200,7 +203,7 @@ impl Session {
         // page that embeds the playground, or from the open example.
         let timeline = self.bench.timeline();
         let caption = self.run_target();
-        let page_goal = self.stop_condition.met_before(timeline.recording(), us);
+        let page_goal = self.place.stop_condition.met_before(timeline.recording(), us);
         let example_goal = self
             .example
             .open_mut()
@@ -228,14 +231,14 @@ impl Session {
         if self.episode().is_some() {
             self.update_screening();
         }
-        if let Some(screening) = &mut self.reading.screening
+        if let Some(screening) = &mut self.place.screening
             && screening.passage.end() == stop
         {
             screening.finish();
             screening.settle(self.bench.timeline().moment());
         } else if page_goal == Some(stop) {
             // The cursor had left the way to the goal, which must not play now.
-            self.reading.forget_goals();
+            self.forget_goals();
         }
         if caption == Some(stop) {
             self.in_example(|open, _| open.arrive_at_stop());
@@ -244,7 +247,7 @@ impl Session {
             self.in_example(|open, bench| open.follow_cursor(false, bench));
         }
         if page_goal == Some(stop) {
-            self.stop_condition.reach();
+            self.place.stop_condition.reach();
             self.bench.playhead.drop_film();
         }
         self.bench.scenes.invalidate_all();

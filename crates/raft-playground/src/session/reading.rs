@@ -4,73 +4,13 @@
 //! each line, until the reader presses Play.
 
 use playground_model::example::Outline;
-use playground_model::{Action, Lines, Staging};
+use playground_model::{Lines, Staging};
 use raft_sim::Moment;
 
 use super::Session;
 use super::example::ActiveExample;
 use super::first_steps::Goal;
 use super::screening::{Passage, Screening};
-
-#[derive(Debug, Default)]
-pub(super) struct Reading {
-    pub(super) screening: Option<Screening>,
-    pub(super) waits: bool,
-    /// The [bounds](Passage::bounds) of the way to the embedding page's goal. They outlast the wait for the goal, so
-    /// that the reader can still go back.
-    goals: Vec<Moment>,
-}
-
-impl Reading {
-    /// Adds the way to a goal. It continues the passage if it begins at the previous goal.
-    pub(super) fn add_goal(&mut self, from: Moment, goal: Moment) {
-        if self.goals.last() != Some(&from) {
-            self.goals = vec![from];
-            self.screening = None;
-        }
-        if goal > from {
-            self.goals.push(goal);
-        }
-    }
-
-    pub(super) fn forget_goals(&mut self) {
-        self.goals.clear();
-        self.waits = false;
-    }
-
-    /// Forgets what an action at the `cursor` outdates. `is_pending` says whether a goal is yet to be reached.
-    pub(super) fn begin_action(&mut self, action: &Action, cursor: Moment, is_pending: bool) {
-        let keeps_goals = if action.changes_cluster() {
-            action.is_intervention() && !is_pending && self.goals.last() <= Some(&cursor)
-        } else {
-            is_pending || stays_in_film(action) || !action.moves_time()
-        };
-        if action.replaces_cluster() || *action == Action::ReplayToStop {
-            self.screening = None;
-            self.waits = false;
-        }
-        if action.replaces_cluster() || !keeps_goals {
-            self.goals.clear();
-        }
-    }
-
-    fn passage_to_goal(&self, cursor: Moment) -> Option<Passage> {
-        let [start, .., end] = self.goals[..] else { return None };
-        (start..=end).contains(&cursor).then(|| Passage {
-            bounds: self.goals.clone(),
-            stop: None,
-        })
-    }
-}
-
-/// Whether an action moves the cursor only along the film that is being shown.
-pub(super) fn stays_in_film(action: &Action) -> bool {
-    use Action::*;
-    matches!(
-        action,
-        Play | Resume | Pause | TogglePlay | NextLine | PreviousLine | GoToLine(_) | Forward | Backward | SkipToStop
-    )
-}
 
 impl Session {
     /// With reduced motion, Next and Back move by whole steps.
@@ -80,11 +20,17 @@ impl Session {
         }
     }
 
+    /// Discards the reader's place if it belongs to another history.
+    pub(super) fn follow_history(&mut self) {
+        self.place.follow(self.bench.playhead.history());
+    }
+
     /// Plans the film of the passage at the cursor if necessary, and finds the reader's place in it.
     pub(super) fn update_screening(&mut self) {
+        self.follow_history();
         let audience = (self.watched_layers, self.locale);
         let passage = self.passage();
-        let old = self.reading.screening.take();
+        let old = self.place.screening.take();
         let Some(passage) = passage else { return };
         let mut screening = match old.filter(|old| old.passage == passage) {
             Some(old) if old.audience == audience => old,
@@ -96,13 +42,13 @@ impl Session {
         {
             screening.finish();
         }
-        self.reading.screening = Some(screening);
+        self.place.screening = Some(screening);
     }
 
     /// Plans the film again, because the example's lines have been translated.
     pub(super) fn translate_screening(&mut self) {
-        if let Some(old) = self.reading.screening.take() {
-            self.reading.screening = Some(self.plan_screening(old.passage.clone(), Some(&old)));
+        if let Some(old) = self.place.screening.take() {
+            self.place.screening = Some(self.plan_screening(old.passage.clone(), Some(&old)));
         }
     }
 
@@ -134,14 +80,14 @@ impl Session {
             });
         }
         let cursor = self.timeline().moment();
-        let shown = self.reading.screening.as_ref();
+        let shown = self.place.screening.as_ref();
         let to_goal = self
-            .reading
+            .place
             .passage_to_goal(cursor)
             .filter(|passage| match self.run_target() {
                 Some(caption) => {
                     let is_revisited = shown.is_some_and(|shown| shown.passage == *passage && !shown.is_over());
-                    (self.stop_condition.is_waiting() || is_revisited) && passage.end() <= caption
+                    (self.place.stop_condition.is_waiting() || is_revisited) && passage.end() <= caption
                 }
                 None => true,
             });
@@ -159,7 +105,7 @@ impl Session {
     /// The screening, unless the speed is constant.
     pub(super) fn paced_screening(&self) -> Option<&Screening> {
         if self.bench.playhead.playback.is_paced() {
-            self.reading.screening.as_ref()
+            self.place.screening.as_ref()
         } else {
             None
         }
@@ -176,7 +122,7 @@ impl Session {
     }
 
     pub(crate) fn lines(&self) -> Option<Lines> {
-        let screening = self.reading.screening.as_ref()?;
+        let screening = self.place.screening.as_ref()?;
         Some(Lines {
             texts: screening.texts.clone(),
             current: screening.line(),
@@ -188,7 +134,7 @@ impl Session {
     }
 
     pub(super) fn waits_for_reader(&self) -> bool {
-        self.reading.waits && self.steppable_screening().is_some()
+        self.waits_after_lines && self.steppable_screening().is_some()
     }
 
     pub(super) fn staging(&self) -> Staging {
@@ -205,17 +151,16 @@ impl Session {
     pub(super) fn next_line(&mut self) {
         let is_playing = self.is_playing();
         let has_next_line = self.has_next_line();
-        let Reading { screening, waits, .. } = &mut self.reading;
-        let (Some(screening), true) = (screening, has_next_line) else {
+        let (Some(screening), true) = (&mut self.place.screening, has_next_line) else {
             return self.in_example(ActiveExample::run_to_next_stop);
         };
         if !is_playing {
-            *waits |= screening.has_begun();
+            self.waits_after_lines |= screening.has_begun();
             screening.pass_seen_line();
             return self.resume();
         }
         match screening
-            .following_line(*waits)
+            .following_line(self.waits_after_lines)
             .and_then(|line| screening.go_to_start(line))
         {
             Some(moment) => self.move_in_film(moment),
@@ -224,11 +169,11 @@ impl Session {
     }
 
     pub(super) fn previous_line(&mut self) {
-        self.reading.waits = true;
+        self.waits_after_lines = true;
         match self.lines() {
             Some(lines) if lines.can_go_back() => self.go_to_line(lines.earlier().len() - 1),
             _ if self.example.open().is_some_and(|open| open.has_reached(0)) => {
-                self.reading.goals.clear();
+                self.place.goals.clear();
                 self.in_example(ActiveExample::go_to_previous_stop);
             }
             _ => self.bench.playhead.pause(),
@@ -237,16 +182,28 @@ impl Session {
 
     pub(super) fn go_to_line(&mut self, line: usize) {
         if self.steppable_screening().is_some()
-            && let Some(screening) = &mut self.reading.screening
+            && let Some(screening) = &mut self.place.screening
             && let Some(moment) = screening.go_to_rest(line)
         {
             if let Some(stop) = screening.passage.stop {
                 self.in_example(|open, _| open.head_for(stop));
             }
-            self.reading.waits = true;
+            self.waits_after_lines = true;
             self.bench.playhead.pause();
             self.move_in_film(moment);
         }
+    }
+
+    pub(super) fn replay_to_stop(&mut self) {
+        self.place.screening = None;
+        self.waits_after_lines = false;
+        self.in_example(ActiveExample::replay_to_stop);
+    }
+
+    /// Forgets the way to the embedding page's goal, and lets films play by themselves again.
+    pub(super) fn forget_goals(&mut self) {
+        self.place.goals.clear();
+        self.waits_after_lines = false;
     }
 
     /// Going forward plays through the events, so that the embedding page hears of each.
@@ -264,7 +221,7 @@ impl Session {
     }
 
     pub(super) fn settle_screening(&mut self) {
-        if let Some(screening) = &mut self.reading.screening {
+        if let Some(screening) = &mut self.place.screening {
             screening.settle(self.bench.timeline().moment());
         }
     }

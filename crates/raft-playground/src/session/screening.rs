@@ -36,7 +36,7 @@ pub(crate) struct Screening {
     pub(super) texts: Rc<[Text]>,
     film: Film,
     played_us: u64,
-    place: Place,
+    arrival: Arrival,
     /// The cursor that belongs to `played_us`.
     cursor: Option<Moment>,
     /// The first line after which playback waits, if it waits for the reader.
@@ -46,7 +46,7 @@ pub(crate) struct Screening {
 
 /// How the reader has come to their place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum Arrival {
     /// By playing, or by moving from line to line.
     Watched,
     /// By moving the cursor. The picture then shows the plain cluster, in which nothing recedes.
@@ -74,7 +74,7 @@ impl Screening {
             texts: film.texts().cloned().collect(),
             film,
             played_us: 0,
-            place: Place::Sought,
+            arrival: Arrival::Sought,
             cursor: None,
             first_wait: 0,
             was_shown: false,
@@ -85,7 +85,7 @@ impl Screening {
     pub(super) fn keep_place_of(&mut self, old: &Screening) {
         let Some(cursor) = old.cursor else { return };
         self.follow(cursor);
-        self.place = old.place;
+        self.arrival = old.arrival;
         self.was_shown = old.was_shown;
         if let Some(line) = old.line()
             && let Some((beat, time)) = self.film.beat(line).zip(self.film.line_times().nth(line))
@@ -97,7 +97,7 @@ impl Screening {
 
     /// Finds the place again if anything else has moved the cursor.
     pub(super) fn follow(&mut self, cursor: Moment) {
-        if self.cursor == Some(cursor) {
+        if self.is_at(cursor) {
             return;
         }
         let legs = &self.passage.bounds[..self.passage.bounds.len() - 1];
@@ -107,7 +107,7 @@ impl Screening {
             None => self.film.seek(cursor),
         };
         self.cursor = Some(cursor);
-        self.place = Place::Sought;
+        self.arrival = Arrival::Sought;
         self.first_wait = 0;
     }
 
@@ -169,7 +169,7 @@ impl Screening {
 
     fn watch_at(&mut self, real_us: u64) {
         self.played_us = real_us;
-        self.place = Place::Watched;
+        self.arrival = Arrival::Watched;
         self.was_shown = true;
     }
 
@@ -179,7 +179,7 @@ impl Screening {
 
     pub(super) fn finish(&mut self) {
         self.skip_lines();
-        self.place = Place::End;
+        self.arrival = Arrival::End;
     }
 
     pub(super) fn has_begun(&self) -> bool {
@@ -187,12 +187,16 @@ impl Screening {
     }
 
     pub(super) fn is_over(&self) -> bool {
-        self.place == Place::End
+        self.arrival == Arrival::End
+    }
+
+    pub(super) fn is_at(&self, cursor: Moment) -> bool {
+        self.cursor == Some(cursor)
     }
 
     /// Whether the film has brought the cursor here, and has more to show.
     pub(super) fn is_under_way_at(&self, cursor: Moment) -> bool {
-        self.place == Place::Watched && self.cursor == Some(cursor)
+        self.arrival == Arrival::Watched && self.is_at(cursor)
     }
 
     /// Whether the last line is still to be read, so that playback must not pause at the end yet.
@@ -211,20 +215,20 @@ impl Screening {
 
     pub(super) fn subtitle(&self) -> Option<Subtitle> {
         let subtitle = self.film.subtitle(self.played_us)?;
-        match self.place {
-            Place::Watched => Some(subtitle),
-            Place::Sought => Some(Subtitle {
+        match self.arrival {
+            Arrival::Watched => Some(subtitle),
+            Arrival::Sought => Some(Subtitle {
                 focus: None,
                 ..subtitle
             }),
-            Place::End => None,
+            Arrival::End => None,
         }
     }
 
     pub(super) fn staging(&self) -> Staging {
-        match self.place {
-            Place::Watched => self.film.staging(self.played_us),
-            Place::Sought | Place::End => Staging::default(),
+        match self.arrival {
+            Arrival::Watched => self.film.staging(self.played_us),
+            Arrival::Sought | Arrival::End => Staging::default(),
         }
     }
 }

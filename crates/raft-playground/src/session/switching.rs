@@ -45,7 +45,10 @@ impl Session {
         let playback = &mut session.bench.playhead.playback;
         playback.copy_speed(&self.bench.playhead.playback);
         session.questions = self.questions.carried_over();
-        *self = session;
+        // The embedding page may be waiting for a goal, and must hear that it is gone.
+        let old = std::mem::replace(self, session);
+        self.place = old.place;
+        self.follow_history();
     }
 
     /// Saves the cluster so that opening a code can be undone. Afterward, pass it to [`Session::keep_for_undo`].

@@ -183,3 +183,34 @@ fn a_goal_within_an_example_keeps_its_own_lines() {
     assert_eq!((session.timeline().moment(), subtitle(&mut session)), (goal, None));
     assert_eq!(press(&mut session, Action::Play), (2, None));
 }
+
+/// A figure on the first line of `--do=crash S3 --until=…`.
+fn figure_with_goal() -> Session {
+    let mut session = at_stop("partition", 2);
+    session.perform("crash S3").unwrap();
+    session.stop_when("S3 is down and somebody leads").unwrap();
+    session.update(Action::Resume);
+    session.tick(100_000);
+    session
+}
+
+#[test]
+fn another_history_interrupts_a_goal_and_takes_its_lines_away() {
+    let mut session = figure_with_goal();
+    session.update(Action::GoToStop(2));
+    assert_eq!(session.take_wait(), Some(Wait::Interrupted));
+    let undisturbed = watch_after(&mut at_stop("partition", 2), Action::NextLine);
+    assert_eq!(watch_after(&mut session, Action::NextLine).texts(), undisturbed.texts());
+
+    let mut session = figure_with_goal();
+    session.open_code(&session.code()).unwrap();
+    assert_eq!(session.take_wait(), Some(Wait::Interrupted));
+}
+
+#[test]
+fn a_goal_in_the_tour_is_reached() {
+    let mut session = at_stop("tour", 2);
+    session.stop_when("somebody leads for 5 ms").unwrap();
+    press(&mut session, Action::Resume);
+    assert_eq!(session.take_wait(), Some(Wait::Reached));
+}

@@ -277,12 +277,16 @@ impl ActiveExample {
 
     /// Called when the user presses Play. Playback then pauses at the next caption, except in the tour.
     pub(crate) fn play(&mut self, bench: &mut Workbench) {
-        if self.is_at_tour_step() {
-            // The recorded commands must not do the user's task for them.
-            bench.playhead.forget_commands_to_come();
-        }
+        self.leave_task_to_user(bench);
         if self.kind != ExampleKind::Tour && self.has_next_stop(bench.timeline()) {
             self.is_running = true;
+        }
+    }
+
+    /// In a tour, drops the recorded commands that would do the user's task for them.
+    pub(crate) fn leave_task_to_user(&self, bench: &mut Workbench) {
+        if self.is_at_tour_step() {
+            bench.playhead.forget_commands_to_come();
         }
     }
 

@@ -52,6 +52,8 @@ pub(crate) struct Before {
     situation: Situation,
     /// The current branch, unless the user has changed the past already.
     first_branch: Option<u64>,
+    /// The goal of the episode that was being told.
+    pub(crate) open_goal: Option<Goal>,
 }
 
 impl FirstSteps {
@@ -73,10 +75,11 @@ impl FirstSteps {
             .take_if(|_| has_established_leader(&situation_at(timeline), timeline))
     }
 
-    pub(crate) fn before_action(&self, timeline: &Timeline) -> Before {
+    pub(crate) fn before_action(&self, open_goal: Option<Goal>, timeline: &Timeline) -> Before {
         Before {
             situation: situation_at(timeline),
             first_branch: (!self.done[GO_BACK]).then(|| timeline.branch_number()),
+            open_goal,
         }
     }
 
