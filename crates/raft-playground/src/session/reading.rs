@@ -168,15 +168,15 @@ impl Session {
         }
     }
 
+    /// Does nothing if no line or caption comes before this one in the history on screen.
     pub(super) fn previous_line(&mut self) {
-        self.waits_after_lines = true;
-        match self.lines() {
-            Some(lines) if lines.can_go_back() => self.go_to_line(lines.earlier().len() - 1),
-            _ if self.example.open().is_some_and(|open| open.has_reached(0)) => {
-                self.place.goals.clear();
-                self.in_example(ActiveExample::go_to_previous_stop);
-            }
-            _ => self.bench.playhead.pause(),
+        let has_caption = |open: &ActiveExample| open.has_reached(0) && !open.is_taken_over(self.timeline());
+        if let Some(lines) = self.lines().filter(Lines::can_go_back) {
+            self.go_to_line(lines.earlier().len() - 1);
+        } else if self.example.open().is_some_and(has_caption) {
+            self.waits_after_lines = true;
+            self.place.goals.clear();
+            self.in_example(ActiveExample::go_to_previous_stop);
         }
     }
 

@@ -214,3 +214,11 @@ fn a_goal_in_the_tour_is_reached() {
     press(&mut session, Action::Resume);
     assert_eq!(session.take_wait(), Some(Wait::Reached));
 }
+
+#[test]
+fn a_remote_goes_back_no_further_than_the_first_line_of_a_goal() {
+    let mut session = figure_with_goal();
+    press(&mut session, Action::Backward);
+    assert_eq!(session.take_wait(), Some(Wait::Reached));
+    assert_eq!(session.scene().situation.down, [3]);
+}

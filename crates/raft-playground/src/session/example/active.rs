@@ -145,6 +145,11 @@ impl ActiveExample {
         self.kind != ExampleKind::Tour && (self.has_task() || !self.has_left(timeline))
     }
 
+    /// Whether the guide offers a way back instead of a caption. Changing the cluster is part of a tour or a puzzle.
+    pub(crate) fn is_taken_over(&self, timeline: &Timeline) -> bool {
+        !self.is_tour() && !self.owns_cluster(timeline)
+    }
+
     /// Whether the captions no longer lead the user.
     fn has_left(&self, timeline: &Timeline) -> bool {
         self.is_unguided || self.attempt().is_some() || self.has_diverged(timeline)

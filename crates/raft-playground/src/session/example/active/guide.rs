@@ -3,7 +3,7 @@
 //! A caption can ask the user for a [`Guess`], which the next caption answers. The user can also have opened the
 //! example through a question in the list of examples, whose [`Answer`] is then shown above the caption.
 
-use playground_model::example::{ExampleKind, OpenExample, Stop};
+use playground_model::example::{OpenExample, Stop};
 use playground_model::exercise::Hint;
 use playground_model::practice::Practice;
 use raft_sim::Timeline;
@@ -41,8 +41,7 @@ impl ActiveExample {
             None => self.address().into(),
         };
         let is_at_stop = self.shown_stop().map(Stop::moment) == Some(timeline.moment()) && !self.has_diverged(timeline);
-        // Changing the cluster is part of the tour, so it never counts as leaving.
-        let has_left = self.kind != ExampleKind::Tour && !self.owns_cluster(timeline);
+        let has_left = self.is_taken_over(timeline);
         OpenExample {
             example: self.example.clone(),
             awaits_break: self.has_break_before_next_stop(timeline),
