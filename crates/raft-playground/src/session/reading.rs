@@ -156,7 +156,6 @@ impl Session {
         };
         if !is_playing {
             self.waits_after_lines |= screening.has_begun();
-            screening.pass_seen_line();
             return self.resume();
         }
         match screening

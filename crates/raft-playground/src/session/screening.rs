@@ -39,8 +39,6 @@ pub(crate) struct Screening {
     arrival: Arrival,
     /// The cursor that belongs to `played_us`.
     cursor: Option<Moment>,
-    /// The first line after which playback waits, if it waits for the reader.
-    first_wait: usize,
     pub(super) was_shown: bool,
 }
 
@@ -76,7 +74,6 @@ impl Screening {
             played_us: 0,
             arrival: Arrival::Sought,
             cursor: None,
-            first_wait: 0,
             was_shown: false,
         }
     }
@@ -108,7 +105,6 @@ impl Screening {
         };
         self.cursor = Some(cursor);
         self.arrival = Arrival::Sought;
-        self.first_wait = 0;
     }
 
     /// Notes where the cursor is after it has been moved to the film's position.
@@ -130,20 +126,7 @@ impl Screening {
     /// The line after which playback would wait next, and its last real time.
     fn next_wait(&self) -> Option<(usize, u64)> {
         let ends_us = self.film.line_times().map(|time| time.end - 1);
-        ends_us
-            .enumerate()
-            .skip(self.first_wait)
-            .find(|&(_, us)| us > self.played_us)
-    }
-
-    /// Before playing on from a pause: if the line's event has been seen, its remainder does not count as a line.
-    pub(super) fn pass_seen_line(&mut self) {
-        if let Some(line) = self.line()
-            && self.has_begun()
-            && self.film.beat(line).is_some_and(|beat| self.cursor >= Some(beat.event))
-        {
-            self.first_wait = line + 1;
-        }
+        ends_us.enumerate().find(|&(_, us)| us > self.played_us)
     }
 
     /// The line after the one that is playing. If the film `waits`, that is the one that the reader has asked for.
@@ -163,7 +146,6 @@ impl Screening {
     pub(super) fn go_to_rest(&mut self, line: usize) -> Option<Moment> {
         let time = self.film.line_times().nth(line)?;
         self.watch_at(time.end - 1);
-        self.first_wait = 0;
         Some(self.film.beat(line)?.rest)
     }
 

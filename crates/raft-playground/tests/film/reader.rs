@@ -79,6 +79,7 @@ fn a_film_plays_by_itself_until_the_reader_pauses_and_again_after_play() {
 
     watch(&mut session, |scene, _| scene.situation.down == [1]);
     session.update(Action::Pause);
+    assert_eq!(press(&mut session, Action::NextLine), (2, Some(1)));
     assert_eq!(press(&mut session, Action::NextLine), (2, Some(2)));
     assert_eq!(press(&mut session, Action::GoToLine(0)), (2, Some(0)));
     assert_eq!(session.scene().situation.down, [1, 2]);
