@@ -30,9 +30,9 @@ impl Session {
     /// Carries out an action. An action that is impossible at the moment is ignored.
     pub fn update(&mut self, action: Action) {
         self.begin_action(&action);
+        let before = self.guide_before(&action);
         let leader_before = self.world().leader();
         let changes_cluster = action.changes_cluster();
-        let before = self.guide_before(&action);
         let cursor_before = self.timeline().moment();
         self.dispatch(action);
         self.follow_history();

@@ -3,7 +3,7 @@
 use playground_model::Action;
 use playground_model::first_steps::Told;
 use playground_text::first_steps as words;
-use raft_sim::Moment;
+use raft_sim::{Command, Moment};
 
 use super::Session;
 use super::first_steps::{Before, Episode, Goal};
@@ -51,6 +51,11 @@ impl Session {
         // An episode that the cursor has passed must not come back.
         let cursor = self.timeline().moment();
         self.place.episode.take_if(|episode| episode.to < cursor);
+        // A reader who reads a line again has not gone back in time, so they act on the present.
+        let present = self.timeline().end();
+        if self.place.episode.is_some() && cursor < present && applies_to_present(action) {
+            self.bench.playhead.jump_within_history(present);
+        }
         if !action.changes_cluster() || !self.is_guided() {
             return None;
         }
@@ -108,5 +113,13 @@ impl Session {
         } else {
             None
         }
+    }
+}
+
+/// A message on screen may have arrived by the present, so it can only be changed where it is.
+fn applies_to_present(action: &Action) -> bool {
+    match action {
+        Action::Do(Command::Drop { .. } | Command::Delay { .. } | Command::Duplicate { .. }) => false,
+        _ => action.changes_cluster(),
     }
 }

@@ -150,3 +150,15 @@ fn a_violation_pauses_a_step() {
     assert!(!session.is_playing());
     assert_eq!(session.scene().selection, Selection::Guarantees);
 }
+
+#[test]
+fn reading_a_line_again_does_not_change_the_past() {
+    for lines_back in 1..=6 {
+        let session = &mut visit(0);
+        check(session, CRASH, "survived");
+        (0..lines_back).for_each(|_| session.update(Action::Backward));
+        check(session, Action::WriteNext, "y=2 is committed");
+        assert_eq!(session.first_steps_done(), [true, true, false, false]);
+        assert_eq!(session.scene().branches, 0);
+    }
+}
