@@ -220,6 +220,8 @@ pub enum Action {
     GoToStop(usize),
     /// Continues from here without the example's captions.
     LeaveExample,
+    /// Returns to the example's history, and pauses at the line or caption that the user has left.
+    ReturnToExample,
     /// Closes the example, or the run from the failure table, and returns to the reader's own cluster if there is one.
     CloseExample,
     /// Answers a question or asks for a hint.
@@ -349,6 +351,7 @@ impl Action {
             | Action::GoToLine(_)
             | Action::Resume
             | Action::GoToStop(_)
+            | Action::ReturnToExample
             | Action::Reply(ExerciseInput::Choose(_) | ExerciseInput::Predict(_))
             | Action::Forward
             | Action::Backward => Scope::Time,

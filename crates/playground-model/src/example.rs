@@ -276,6 +276,8 @@ pub struct OpenExample {
     pub is_running: bool,
     /// Whether the user has changed the cluster, so that it no longer follows the example.
     pub has_left: bool,
+    /// The number of the step to which a user who has left would return, counted from 1.
+    pub return_number: usize,
     /// Whether the cursor is exactly at the last stop reached.
     pub is_at_stop: bool,
     /// Whether the sequence diagram will begin anew before the next stop.
@@ -299,6 +301,7 @@ impl OpenExample {
             reached: stop.map_or(0, |stop| stop + 1),
             is_running: stop.is_none(),
             has_left: false,
+            return_number: stop.unwrap_or(0) + 1,
             is_at_stop: stop.is_some(),
             awaits_break: false,
             kind: ExampleKind::Plain,

@@ -31,8 +31,8 @@ pub(crate) struct Props {
     /// The lines through which the controls step.
     pub(crate) lines: Option<Lines>,
     pub(crate) can_start_over: bool,
-    /// The stop at which the reader has left the example.
-    pub(crate) left_stop: Option<usize>,
+    /// The number of the step in which the reader has left the example.
+    pub(crate) return_number: Option<usize>,
     /// Whether links are cut, and no other button heals them.
     pub(crate) needs_heal: bool,
     /// The picture on screen, if the reader can choose another.
@@ -107,9 +107,9 @@ pub(crate) fn view(props: &Props) -> Html {
                         { words::start_over().text(ui.locale) }
                     </button>
                 }
-                if let Some(stop) = props.left_stop {
-                    <button part="invitation" onclick={ui.click(Action::GoToStop(stop))}>
-                        { words::back_to_step(stop as u64 + 1).text(ui.locale) }
+                if let Some(number) = props.return_number {
+                    <button part="invitation" onclick={ui.click(Action::ReturnToExample)}>
+                        { words::back_to_step(number as u64).text(ui.locale) }
                     </button>
                 }
                 { film_buttons(props) }

@@ -72,7 +72,7 @@ fn invitation(page: &Page) -> Option<Part> {
         controls: Controls::None,
         lines: None,
         can_start_over: page.has_acted,
-        left_stop: None,
+        return_number: None,
         picture: None,
         page_buttons: None,
         needs_heal: page.needs_heal_button(),

@@ -149,12 +149,12 @@ fn control_row(page: &Page) -> Option<Part> {
         },
         controls,
         can_start_over: page.has_acted && !has_stops(page),
-        left_stop: page
+        return_number: page
             .scene
             .example
             .as_ref()
             .filter(|_| has_left_stops(page))
-            .map(|open| open.reached.saturating_sub(1)),
+            .map(|open| open.return_number),
         needs_heal,
         picture: page.switchable_picture(),
         page_buttons: example_part(page, example::back_and_next),

@@ -54,11 +54,6 @@ impl Navigation {
         }
     }
 
-    /// Navigates to a stop of the open example. Number 0, before any caption has been reached, counts as 1.
-    fn seek_stop_number(stop_number: usize) -> Navigation {
-        Navigation::Act(Action::GoToStop(stop_number.saturating_sub(1)))
-    }
-
     /// Navigates to an example's first caption.
     fn start_of(example: Rc<Example>) -> Navigation {
         Navigation::Act(Action::OpenExample { example, stop: 0 })
@@ -112,7 +107,7 @@ impl Remote<'_> {
             // If the class opened another example to answer a question, finish that example first.
             return Some(match self.next_caption() {
                 Some(caption) => caption.navigation,
-                None => self.navigate_to(progress.go_back()),
+                None => self.back_to_lesson(progress),
             });
         }
         if progress.is_at_start_of_recording(self.session) && !self.session.is_playing() {
@@ -156,7 +151,7 @@ impl Remote<'_> {
         }
         // A recording that has been played is rewound first.
         if progress.has_left() || progress.has_moved(self.session) {
-            return Some(self.navigate_to(progress.go_back()));
+            return Some(self.back_to_lesson(progress));
         }
 
         let current = progress.moment().target.clone();
@@ -169,6 +164,17 @@ impl Remote<'_> {
         let previous = progress.go_to(previous_index)?;
         let end_of_previous = self.end_of_moment(&previous, &current).unwrap_or(previous);
         Some(self.navigate_to(end_of_previous))
+    }
+
+    /// The lesson remembers only a caption. If that caption's example is still open, the example knows the line.
+    fn back_to_lesson(&self, progress: &mut LessonProgress) -> Navigation {
+        let target = progress.go_back();
+        match self.open {
+            Some(open) if open.has_left && target.example() == Some((&open.example.id, open.reached.max(1))) => {
+                Navigation::Act(Action::ReturnToExample)
+            }
+            _ => self.navigate_to(target),
+        }
     }
 
     fn navigate_to(&self, target: LinkTarget) -> Navigation {
@@ -224,10 +230,9 @@ impl Remote<'_> {
         self.library?.without_rule(&open.example).map(Navigation::end_of)
     }
 
-    /// Returns to the last caption that the class saw before it left the example.
+    /// Returns to the last line or caption that the class saw before it left the example.
     fn back_to_example(&self) -> Option<Navigation> {
-        let open = self.open.filter(|open| open.has_left && self.has_audience)?;
-        Some(Navigation::seek_stop_number(open.reached))
+        (self.open?.has_left && self.has_audience).then_some(Navigation::Act(Action::ReturnToExample))
     }
 
     /// Opens the library's next example, or the tour at the end of a course.

@@ -59,7 +59,7 @@ impl Session {
         self.bench.scenes.invalidate_all();
     }
 
-    /// Clears the previous action's feedback, and a puzzle's reason for refusing a move.
+    /// Notes the reader's place, and clears the previous action's feedback and a puzzle's reason for refusing a move.
     fn begin_action(&mut self, action: &Action) {
         self.feedback = Feedback::None;
         self.bench.begin_action(action);
@@ -73,6 +73,9 @@ impl Session {
                 | Action::SkipToStop
         ) {
             self.update_screening();
+        }
+        if let Some(open) = self.example.open_mut() {
+            open.move_bookmark(self.place.screening.as_ref(), self.bench.timeline());
         }
         if let Some(attempt) = self.example.attempt_mut()
             && (action.changes_cluster() || action.moves_time())
@@ -199,6 +202,7 @@ impl Session {
             Action::GoToStop(stop) => self.in_example(|open, bench| open.go_to_stop(stop, bench)),
             Action::GoToMoment(moment) => self.in_example(|open, bench| open.go_to_moment(moment, bench)),
             Action::LeaveExample => self.in_example(ActiveExample::leave),
+            Action::ReturnToExample => self.return_to_example(),
             Action::OpenProof(code) => self.in_example(|open, bench| open.open_proof(code, bench)),
             Action::ShowAnswer(question) => self.in_example(|open, _| open.show_answer(question)),
             Action::TranslateExample(example) => {

@@ -193,6 +193,18 @@ impl Session {
         }
     }
 
+    pub(super) fn return_to_example(&mut self) {
+        let Some(open) = self.example.open_mut() else { return };
+        let line = open.return_to_bookmark(&mut self.bench);
+        self.place.goals.clear();
+        self.update_screening();
+        if let Some(screening) = &mut self.place.screening
+            && let Some(line) = line.or(screening.line())
+        {
+            screening.return_to_line(line);
+        }
+    }
+
     pub(super) fn replay_to_stop(&mut self) {
         self.place.screening = None;
         self.waits_after_lines = false;

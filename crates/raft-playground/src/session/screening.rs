@@ -149,6 +149,14 @@ impl Screening {
         Some(self.film.beat(line)?.rest)
     }
 
+    /// Shows the line that was on screen when the cursor was last here.
+    pub(super) fn return_to_line(&mut self, line: usize) {
+        let start_us = |line| self.film.line_times().nth(line).map(|time| time.start);
+        let Some(from_us) = start_us(line) else { return };
+        let next_us = start_us(line + 1).unwrap_or(u64::MAX);
+        self.watch_at(self.played_us.clamp(from_us + 1, next_us - 1));
+    }
+
     fn watch_at(&mut self, real_us: u64) {
         self.played_us = real_us;
         self.arrival = Arrival::Watched;

@@ -75,6 +75,7 @@ impl Session {
         session.example.forget_closed();
         session.home = self.home.take();
         self.replace_with(session);
+        self.in_example(|open, bench| open.recover_bookmark(bench.timeline()));
         self.update(Action::Pause);
     }
 

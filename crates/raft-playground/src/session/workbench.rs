@@ -112,7 +112,10 @@ impl Workbench {
         self.undo_stack.begin();
 
         // An example's steps are not to be disturbed.
-        if matches!(action, Action::GoToStop(_) | Action::GoToMoment(_)) {
+        if matches!(
+            action,
+            Action::GoToStop(_) | Action::GoToMoment(_) | Action::ReturnToExample
+        ) {
             self.random_faults = None;
         }
 

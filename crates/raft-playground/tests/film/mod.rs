@@ -336,7 +336,7 @@ fn a_crash_during_a_replay_keeps_the_readers_step() {
     let mut session = at_stop("partition", 2);
     session.update(Action::ReplayToStop);
     session.update(Action::Toggle { server: 4 });
-    assert_eq!(session.scene().example.as_ref().unwrap().reached, 3);
+    assert_eq!(session.scene().example.as_ref().unwrap().return_number, 3);
 }
 
 #[test]

@@ -223,3 +223,43 @@ fn a_remote_goes_back_no_further_than_the_first_line_of_a_goal() {
     assert_eq!(session.take_wait(), Some(Wait::Reached));
     assert_eq!(session.scene().situation.down, [3]);
 }
+
+#[test]
+fn coming_back_returns_to_the_line_that_the_reader_left() {
+    for id in ["partition", "split-vote", "persist-before-acknowledge"] {
+        let mut session = at_stop(id, 0);
+        session.update(Action::ReplayToStop);
+        let ways_out = [
+            Action::Toggle { server: 2 },
+            Action::LeaveExample,
+            Action::ToggleRandomFaults,
+        ];
+        for way_out in ways_out.into_iter().cycle().take(24) {
+            (0..17).for_each(|_| session.tick(100_000));
+            let left = (place(&mut session), subtitle(&mut session), session.code());
+            session.update(way_out);
+            (0..20).for_each(|_| session.tick(100_000));
+            assert_eq!(session.scene().example.as_ref().unwrap().return_number, left.0.0);
+            session.update(Action::ReturnToExample);
+            assert_eq!(
+                (place(&mut session), subtitle(&mut session), session.code()),
+                left,
+                "{id}"
+            );
+            session.update(Action::NextStop);
+        }
+    }
+}
+
+#[test]
+fn the_way_back_survives_a_reload() {
+    let mut session = at_stop("partition", 0);
+    session.update(Action::ReplayToStop);
+    watch(&mut session, |_, seconds| seconds > 2.0);
+    let left = place(&mut session);
+    session.update(Action::Crash { server: 2 });
+
+    let mut reloaded = at_stop("partition", 0);
+    reloaded.leave_example_for(&session.code());
+    assert_eq!(press(&mut reloaded, Action::ReturnToExample), left);
+}

@@ -1,8 +1,5 @@
 //! The buttons below an example's caption.
 //!
-//! `open.reached` counts the stops reached so far, while `Action::GoToStop` takes an index: `reached - 1` for the
-//! current stop, `reached - 2` for the one before.
-//!
 //! Some examples come in pairs: one switches a rule of Raft off to show what breaks, and its `with_rule` variant has
 //! the rule on. A *course* is a built-in lesson.
 
@@ -26,10 +23,9 @@ pub(super) fn view(props: &Props) -> Html {
     let stops = open.example.stops.len();
     // The reader has taken over the cluster, so only offer the way back.
     if open.has_left {
-        let stop = reached.saturating_sub(1);
         return html! {
             <div class="ways">
-                { button(Some("primary"), &words::back_to_example(), Action::GoToStop(stop), ui) }
+                { button(Some("primary"), &words::back_to_example(), Action::ReturnToExample, ui) }
             </div>
         };
     }

@@ -9,8 +9,10 @@
 //! The example stays open when the user changes its cluster, so that there is a way back. It does not own the cursor:
 //! the session must call `follow_cursor` after each action, and `arrive_at_stop` when playback reaches `run_target`.
 //!
-//! This file moves from stop to stop. `tasks` handles the goals of tours and puzzles, and `guide` what the page shows.
+//! This file moves from stop to stop. `tasks` handles the goals of tours and puzzles, `bookmark` the way back, and
+//! `guide` what the page shows.
 
+mod bookmark;
 mod guide;
 mod tasks;
 
@@ -27,6 +29,7 @@ use crate::session::config::{ClosedExample, current_config};
 use crate::session::playhead::Playhead;
 use crate::session::screening::Passage;
 use crate::session::workbench::Workbench;
+use bookmark::Bookmark;
 
 /// No more cluster time than this is shown before the first stop.
 const LEAD_IN_US_MAX: u64 = 10_000_000;
@@ -46,8 +49,8 @@ pub(crate) struct ActiveExample {
     is_running: bool,
     /// Where the way to the first stop begins.
     lead_in: Moment,
-    /// The stop to which a replay is on its way.
-    replayed: Option<usize>,
+    /// Where the user last followed the example, unless that was at a caption.
+    bookmark: Option<Bookmark>,
     /// The tour step or the puzzle attempt that the user is working on.
     task: Option<Task>,
     /// Whether the user has chosen to continue without the captions.
@@ -97,7 +100,7 @@ impl ActiveExample {
             config_before,
             reached: 0,
             is_running: false,
-            replayed: None,
+            bookmark: None,
             task: None,
             is_unguided: false,
             guess: None,
@@ -237,12 +240,10 @@ impl ActiveExample {
         } else {
             self.reached.saturating_sub(1)
         };
-        let ActiveExample { reached, replayed, .. } = *self;
         self.show_stop(stop.saturating_sub(1), bench);
         if stop == 0 {
             self.rewind_to_lead_in(bench);
         }
-        self.replayed = if stop < reached { Some(stop) } else { replayed };
         self.run_to_next_stop(bench);
     }
 
@@ -377,12 +378,6 @@ impl ActiveExample {
                 self.reached = passed.len();
             }
         }
-        // A reader who interrupts a replay has seen its caption, so the way back leads there.
-        if self.has_diverged(timeline)
-            && let Some(stop) = self.replayed.take()
-        {
-            self.reached = stop + 1;
-        }
         // A history that has diverged does not contain the next stop.
         if !goes_on || self.has_diverged(timeline) {
             self.is_running = false;
@@ -392,11 +387,7 @@ impl ActiveExample {
 
     /// Pauses at a stop of the example's own history. Unlike `go_to_stop`, this never begins an attempt.
     fn show_stop(&mut self, stop: usize, bench: &mut Workbench) {
-        if self.has_diverged(bench.timeline()) {
-            bench.return_to_recording(&self.recording);
-            // The details of the reader's own experiment would cover the caption.
-            bench.select(Selection::Nothing);
-        }
+        self.restore_history(bench);
         let Some(target) = self.example.stops.get(stop).map(Stop::moment) else {
             return;
         };
@@ -408,10 +399,18 @@ impl ActiveExample {
         bench.playhead.jump_to(target);
     }
 
+    fn restore_history(&self, bench: &mut Workbench) {
+        if self.has_diverged(bench.timeline()) {
+            bench.return_to_recording(&self.recording);
+            // The details of the reader's own experiment would cover the caption.
+            bench.select(Selection::Nothing);
+        }
+    }
+
     /// Ends the run and the task, with `reached` stops passed.
     fn set_reached(&mut self, reached: usize) {
         self.reached = reached;
-        self.replayed = None;
+        self.bookmark = None;
         self.is_running = false;
         self.task = None;
     }

@@ -50,6 +50,7 @@ impl ActiveExample {
             reached: self.reached,
             is_running: self.is_running,
             has_left,
+            return_number: self.return_stop() + 1,
             kind: self.kind,
             // A puzzle stays at its caption throughout the user's attempt.
             is_at_stop: is_at_stop || self.attempt().is_some(),
