@@ -14,7 +14,7 @@ use playground_text::practice;
 use raft_playground::lesson::{HandIn, Lesson, LessonProgress, LinkTarget, Navigation, Visit};
 use raft_playground::model::exercise::ExerciseInput;
 use raft_playground::model::{Scene, Selection};
-use raft_playground::session::Action;
+use raft_playground::session::{Action, Player};
 use yew::prelude::*;
 
 use super::element_script::ElementScript;
@@ -171,6 +171,8 @@ impl App {
                 self.address.is_overridden.set(true);
                 let session = self.session.get_mut();
                 session.restore_first_steps(visit.first_steps);
+                session.show_first_steps(visit.shows_first_steps);
+                session.restore_instruction(&visit.instruction);
                 if visit.shows_failures {
                     session.update(Action::Select(Selection::Failures));
                 }

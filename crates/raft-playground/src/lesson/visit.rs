@@ -30,6 +30,8 @@ pub struct Visit {
     pub slowdown_milli: u64,
     /// Which of the four tasks suggested to a new user are done.
     pub first_steps: [bool; 4],
+    /// How far the current task has got; see [`Session::save_instruction`].
+    pub instruction: String,
     /// Whether those suggestions are shown.
     pub shows_first_steps: bool,
     /// Whether the page is in lecture mode.
@@ -70,6 +72,7 @@ impl Visit {
             is_playing: session.is_playing(),
             slowdown_milli: scene.slowdown_milli,
             first_steps: session.first_steps_done(),
+            instruction: session.save_instruction(),
             ..Visit::default()
         }
     }
@@ -98,7 +101,7 @@ impl Visit {
             &self.progress.as_ref().map(LessonProgress::write).unwrap_or_default(),
         ];
         let [task, name, answer] = self.hand_in.fields();
-        let newer_fields: [&str; 4] = [task, name, answer, &home];
+        let newer_fields: [&str; 5] = [task, name, answer, &home, &self.instruction];
         records::write(&mut text, &[&fields[..], &newer_fields[..]].concat());
         text
     }
@@ -122,7 +125,8 @@ impl Visit {
         ] = *flags;
 
         // Earlier releases did not store these, so a missing field is empty and a missing flag is false.
-        let [task, name, answer, home] = array::from_fn(|nth| newer_fields.get(nth).map_or("", String::as_str));
+        let [task, name, answer, home, instruction] =
+            array::from_fn(|nth| newer_fields.get(nth).map_or("", String::as_str));
         let [is_paced, shows_failures, home_shows_failures] = array::from_fn(|nth| newer_flags.get(nth) == Some(&true));
 
         Some(Visit {
@@ -131,6 +135,7 @@ impl Visit {
             is_playing,
             slowdown_milli: slowdown.parse().ok()?,
             first_steps: *records::read_flags(first_steps).first_chunk()?,
+            instruction: instruction.to_owned(),
             shows_first_steps,
             is_lecture,
             is_pointing,

@@ -101,7 +101,7 @@ impl Session {
         if let Some(episode) = self.finished_episode() {
             Some(Told::Over {
                 conclusion: episode.conclusion.clone(),
-                retry: episode.lost.as_ref().map(|write| write.label.clone()),
+                retry: episode.lost.clone(),
             })
         } else if self.episode().is_some() {
             Some(Told::UnderWay)

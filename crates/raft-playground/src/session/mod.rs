@@ -48,6 +48,7 @@ mod questions;
 mod random_faults;
 mod reading;
 mod requests;
+mod saved_instruction;
 mod scene_cache;
 mod scenes;
 mod screening;

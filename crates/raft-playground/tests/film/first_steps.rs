@@ -162,3 +162,50 @@ fn reading_a_line_again_does_not_change_the_past() {
         assert_eq!(session.scene().branches, 0);
     }
 }
+
+/// Reloads as the page does, and checks that the guide shows the same.
+#[track_caller]
+fn reload(session: &mut Session) {
+    let shown = |session: &mut Session| {
+        let scene = session.scene();
+        let lines = scene.lines.as_ref().map(|lines| (lines.texts.clone(), lines.current));
+        (scene.told.clone(), scene.first_steps, lines, session.code())
+    };
+    let before = shown(session);
+    let (mut reloaded, _) = Session::with_code(&session.code()).unwrap();
+    reloaded.restore_first_steps(session.first_steps_done());
+    reloaded.show_first_steps(true);
+    reloaded.restore_instruction(&session.save_instruction());
+    assert_eq!(shown(&mut reloaded), before);
+    *session = reloaded;
+}
+
+#[test]
+fn a_reload_keeps_the_line_the_conclusion_and_the_instruction() {
+    for wait_ms in (0..900).step_by(113) {
+        let session = &mut visit(wait_ms);
+        for action in [CRASH, WRITE, SPLIT, SPLIT, SPLIT, Action::Play] {
+            session.update(action);
+            watch(session, |_, seconds| seconds > wait_ms as f64 / 400.0);
+            reload(session);
+            watch_after(session, Action::Resume);
+            reload(session);
+            session.update(Action::Backward);
+            reload(session);
+            watch_after(session, Action::Play);
+        }
+        assert!(conclusion(session).contains("its client retried"));
+        session.update(GO_BACK);
+        reload(session);
+        check(session, GO_BACK, "this is branch 2");
+    }
+}
+
+#[test]
+fn a_missing_or_damaged_instruction_is_ignored() {
+    for text in ["", "x", "- - 1", "- - 0 0 9 9 1 1 - commit", "- - 0 0 0 0 0 0 - dance"] {
+        let mut session = visit(0);
+        session.restore_instruction(text);
+        assert_eq!(session.scene().told, None, "{text}");
+    }
+}

@@ -3,6 +3,8 @@
 //! Its end is found by playing a copy of the history, and the sentence is worded from the cluster there. If the goal is
 //! not met soon, or a guarantee is violated on the way, there is no episode and playback goes on as in free play.
 
+use std::rc::Rc;
+
 use playground_model::first_steps::Stage;
 use playground_model::situation::{Fate, Situation, Write};
 use playground_text::{Text, first_steps as words, story};
@@ -29,10 +31,10 @@ pub(crate) struct Episode {
     pub(crate) to: Moment,
     pub(crate) conclusion: Text,
     /// The write that is in no log at the end, and that its client will send again.
-    pub(crate) lost: Option<Write>,
+    pub(crate) lost: Option<Rc<str>>,
 }
 
-/// What an episode leads to.
+/// What an episode leads to. Writes are given by their labels, such as `x=1`.
 #[derive(Clone, Debug)]
 pub(crate) enum Goal {
     /// The leader that has crashed has a successor.
@@ -44,11 +46,12 @@ pub(crate) enum Goal {
     /// The leader that was cut off has stepped down, and the logs agree again.
     Repair {
         old: u64,
-        stuck: Option<Write>,
-        committed: Option<Write>,
+        /// The position in the recording of the write that `old` could not commit.
+        stuck: Option<usize>,
+        committed: Option<Rc<str>>,
     },
     /// A write that was lost is answered after all.
-    Retry(Write),
+    Retry(Rc<str>),
     /// The cluster has settled after a change to the past, which has left this branch.
     Branch { left: u64 },
 }
@@ -73,7 +76,7 @@ impl Episode {
                     _ => None,
                 };
                 return Some(Episode {
-                    lost: goal.lost_write(&situation).cloned(),
+                    lost: goal.lost_write(&situation).map(|write| write.label.clone()),
                     goal,
                     from,
                     acted: timeline.moment(),
@@ -113,8 +116,8 @@ impl Goal {
     pub(super) fn repair(split: &Situation) -> Option<Goal> {
         Some(Goal::Repair {
             old: split.cut_off_leader()?.server,
-            stuck: stuck_write(split).cloned(),
-            committed: committed_in(split.sound_leader()?.term, split).cloned(),
+            stuck: stuck_write(split).map(|write| write.command),
+            committed: committed_in(split.sound_leader()?.term, split).map(|write| write.label.clone()),
         })
     }
 
@@ -140,7 +143,7 @@ impl Goal {
                     down => words::committed_without(label, down.iter().copied().map(story::server).collect()),
                 })
             }
-            Goal::Retry(write) => Some(words::retried(&write.label, situation.sound_leader()?.server)),
+            Goal::Retry(write) => Some(words::retried(write, situation.sound_leader()?.server)),
             Goal::Split => conclude_split(situation),
             Goal::Repair { old, committed, .. } => {
                 let new = situation.sound_leader()?.server;
@@ -148,7 +151,7 @@ impl Goal {
                     return None;
                 }
                 Some(match (committed, self.lost_write(situation)) {
-                    (Some(kept), Some(lost)) => words::survived_and_lost(*old, &lost.label, &kept.label),
+                    (Some(kept), Some(lost)) => words::survived_and_lost(*old, &lost.label, kept),
                     (None, Some(lost)) => words::lost(*old, &lost.label),
                     (_, None) => words::stepped_down(*old, new),
                 })
@@ -160,7 +163,7 @@ impl Goal {
         let Goal::Repair { stuck: Some(stuck), .. } = self else {
             return None;
         };
-        let write = situation.writes.iter().find(|write| write.command == stuck.command)?;
+        let write = situation.writes.iter().find(|write| write.command == *stuck)?;
         matches!(write.fate, Fate::InNoLog | Fate::Sent { .. }).then_some(write)
     }
 }

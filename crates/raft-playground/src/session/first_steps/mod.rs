@@ -42,7 +42,7 @@ const STEPS: [usize; 4] = [WRITE, CRASH_LEADER, CUT_LEADER_OFF, GO_BACK];
 pub(crate) struct FirstSteps {
     pub(crate) done: [bool; STEPS.len()],
     /// The term of the leader that the user crashed last.
-    crashed_leader_term: Option<Term>,
+    pub(crate) crashed_leader_term: Option<Term>,
     /// The step that the user requested while there was no leader.
     pub(crate) deferred: Option<usize>,
 }
