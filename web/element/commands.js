@@ -112,6 +112,14 @@ export async function runCommands(instance, commandLine) {
 }
 
 /**
+ * Aborts the commands that are still running.
+ * @param {Lifecycle} instance
+ */
+export function abortCommands(instance) {
+  chains.get(instance)?.abort();
+}
+
+/**
  * Whether commands begin with instructions that lead straight to an `--until`, which then shows them one by one.
  * @param {string[]} commands
  */
@@ -137,10 +145,9 @@ function parseCommand(command) {
  * @param {Lifecycle} instance
  */
 function startChain(instance) {
-  const previous = chains.get(instance);
+  abortCommands(instance);
   const controller = new AbortController();
   chains.set(instance, controller);
-  previous?.abort();
   // This cancels the goal of an unfinished `--until`, and ends any waiting for the reader. A trace has neither.
   if (!instance.opener.hasTrace) ask(instance, "forget", "");
   return controller.signal;

@@ -19,6 +19,7 @@ import { isLinkedFigure, linkedExample } from "./address.js";
 import { ATTRIBUTES } from "./attributes.js";
 import { CanvasRenderer } from "./canvas-renderer.js";
 import { watchScale } from "./canvas-scale.js";
+import { abortCommands } from "./commands.js";
 import { keepDragsInside } from "./drags.js";
 import { describeLoadFailure, describePanic } from "./failures.js";
 import { attachPageListeners } from "./full-page.js";
@@ -363,6 +364,7 @@ export class Lifecycle {
     if (element.isConnected || !this.isReady || !playground || !mount || this.isPage) return;
     this.detachedState = this.#saveState(playground);
 
+    abortCommands(this);
     playground.stop();
     freeMounts.push({ mount, playground });
     this.#pageListeners?.abort();
@@ -408,6 +410,7 @@ export class Lifecycle {
    * @param {string} reason
    */
   onPanic(reason) {
+    abortCommands(this);
     this.playground = undefined;
     // Only a new program can open another link, or the entry that Back leads to.
     if (this.isPage) addEventListener("popstate", () => location.reload());

@@ -28,6 +28,9 @@ export class BadPhrase extends Error {}
  * @param {AbortSignal} [signal] Ends the wait.
  */
 export async function playUntil(instance, goal, signal) {
+  // Events are dispatched in microtasks. Those that are already queued tell how an earlier wait has ended.
+  let isListening = false;
+  queueMicrotask(() => (isListening = true));
   ask(instance, "until", goal);
 
   // Removes both listeners below, however the wait ends.
@@ -37,6 +40,7 @@ export async function playUntil(instance, goal, signal) {
       signal?.throwIfAborted();
       signal?.addEventListener("abort", () => reject(signal.reason), { signal: cleanup.signal });
       const onChange = (/** @type {Event} */ event) => {
+        if (!isListening) return;
         const { kind } = /** @type {CustomEvent} */ (event).detail;
         if (kind === "reached") resolve(true);
         if (kind === "interrupted") reject(new DOMException("The cluster was changed.", "AbortError"));

@@ -238,6 +238,7 @@ impl App {
     /// Shows a trace in place of the session, which is paused and kept.
     fn on_trace_opened(&mut self, script: &ElementScript, player: Box<dyn Player>) {
         self.trace.replace(Some(player));
+        self.session.get_mut().interrupt_wait();
         self.session.get_mut().update(Action::Pause);
         self.alerts.clear_problems();
         self.panels.tab = Tab::Example;

@@ -78,6 +78,11 @@ impl Session {
         self.bench.scenes.invalidate_all();
     }
 
+    /// Call this when the page shows a trace instead of this session.
+    pub fn interrupt_wait(&mut self) {
+        self.place.stop_condition.interrupt();
+    }
+
     /// How the wait for a goal ended, if it has ended since the last call.
     pub fn take_wait(&mut self) -> Option<Wait> {
         self.place.stop_condition.take_wait()
