@@ -23,6 +23,7 @@ crate::texts! {
     tutorial_address = "learn.html", "learn.zh.html";
     // What to do next in a step. Each must fit on one line on a phone, so that the steps do not shift.
     restart_and_cut_off = "Restart all servers, then cut off the leader", "重启宕机的节点，再隔离 Leader";
+    too_few_servers = "Too few servers to split: start over with five", "节点太少，分不出多数派：换成五个重来";
     restart_one = "Restart a crashed server", "重启一个宕机的节点";
     await_leader = "Wait for a leader", "等节点选出 Leader";
     await_second_leader = "Wait for a second leader", "等另一侧选出新的 Leader";

@@ -23,6 +23,8 @@ pub(crate) struct Props {
     told: Option<Told>,
     lines: Option<Lines>,
     is_any_server_down: bool,
+    /// Whether the other servers are a majority without the leader.
+    can_split: bool,
     /// A crashed server, if too few are running for a majority.
     needed_server: Option<u64>,
     steps: [FirstStep; STEPS],
@@ -60,6 +62,7 @@ impl Props {
             lines: scene.told.as_ref().and(scene.lines.clone()),
             needed_server: scene.situation.down.first().copied().filter(|_| are_too_few_running),
             is_any_server_down: !scene.situation.down.is_empty(),
+            can_split: scene.servers.len() >= 3,
             steps: scene.first_steps,
             invitation: is_inviting(scene).then(|| invitation(scene)),
             tour_step,
@@ -207,6 +210,11 @@ fn instruction(props: &Props) -> Option<Instruction> {
             words::restart_one(),
             Action::Restart { server },
             Some(current_step(props)?),
+        ),
+        (_, None) if !props.can_split && current_step(props) == Some(PARTITION_STEP) => (
+            words::too_few_servers(),
+            Action::SetServers { servers: 5 },
+            Some(PARTITION_STEP),
         ),
         (_, None) => {
             let index = current_step(props)?;
