@@ -4,6 +4,7 @@ mod actions;
 mod branches;
 mod cluster_menu;
 mod elections;
+mod place;
 mod playback;
 mod scenes;
 mod story;
