@@ -300,7 +300,10 @@ export interface Snapshot {
   properties: { name: string; holds: boolean }[];
   /** Descriptions of the most recent events, newest first. */
   story: string[];
-  /** The line that says what playback is showing. `past` is true once the cluster has moved on from it. */
+  /**
+   * The line on screen. On the way to an example's caption, an `--until` goal or a conclusion of Start here, it is also
+   * set while playback is paused. `past` is true once the cluster has moved on from it.
+   */
   subtitle: { text: string; past: boolean } | null;
 }
 
