@@ -4,9 +4,11 @@
 // Each step draws an action, performs it, advances the page's clock and checks that nothing has broken. All draws come
 // from one generator, so a change in their order changes every seed's run.
 
+import { ANY, t } from "../texts.mjs";
 import { expect } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 import { keepTranslating, TRANSLATORS } from "./translators.mjs";
+import { waitsOf, watchWaits } from "./waits.mjs";
 
 // The addresses to start at, in groups. Successive seeds cycle through the groups and choose within theirs.
 const START_ADDRESSES = [
@@ -22,6 +24,12 @@ const START_ADDRESSES = [
   [1, 2, 9].map((nodes) => `index.html?nodes=${nodes}&writes-per-second=50&snapshot-every=5&loss=10`),
   ["index.html?trace=random.jsonl"],
 ];
+// Where a reader of lines starts.
+const FIGURES = ["example=partition&step=3", "example=partition&step=2", "example=split-vote&step=2"].map(
+  (options) => `embed.html?show=ring guide controls&${options}`,
+);
+// S3 stays down in the history that these commands make, so every goal is met unless that history changes.
+const GOALS = ["S3 is down", "S3 is down for 100 ms", "S3 is down for 400 ms"];
 const WINDOWS = {
   laptop: [
     [1280, 800],
@@ -52,6 +60,8 @@ const TEXTS = ["", "0", "-3", "12", "1e30", "3+3 @ 80", "vote", "日志", '<i>"&
 const WAITS_MS = [20, 20, 20, 120, 120, 600];
 
 const CONTROLS = ':is(button:enabled, a[href^="#"], input, select, summary, [role=slider])';
+const LINE_CONTROLS =
+  ".line-bar > button, .leads-back, .ways > button, .figure-row .buttons > button, .instruction button";
 const SHAPES = "[data-server], [data-link], .client, .words .label, .entry, .sequence [role=button]";
 const FIELDS = "textarea, .cm-line, input:not([type=range], [type=checkbox], [type=radio])";
 
@@ -63,6 +73,7 @@ const ACTIONS = {
   hover: { weight: 5, perform: hover },
   menu: { weight: 5, perform: rightClick },
   key: { weight: 16, perform: (reader) => reader.page.keyboard.press(reader.choose(KEYS)) },
+  line: { weight: 6, perform: async (reader) => reader.press(await reader.pickTarget(LINE_CONTROLS)) },
   drag: { weight: 7, perform: drag },
   scroll: { weight: 3, perform: scrollPanels },
   type: { weight: 6, perform: typeText },
@@ -70,7 +81,54 @@ const ACTIONS = {
   language: { weight: 1, perform: setLanguage },
   reload: { weight: 1, perform: (reader) => reader.open(reader.page.url()) },
 };
-const WEIGHTED_ACTION_NAMES = Object.entries(ACTIONS).flatMap(([name, { weight }]) => Array(weight).fill(name));
+
+/** The actions of a reader who stays with the lines of a figure, whose page sends it commands. */
+const READING_ACTIONS = {
+  line: ACTIONS.line,
+  until: { weight: 5, perform: startWait },
+  back: { weight: 5, perform: goBack },
+  forward: { weight: 4, perform: (reader) => pressRemote(reader, "PageDown") },
+  toStep: { weight: 2, perform: returnToExample },
+  server: { weight: 1, perform: async (reader) => reader.press(await reader.pickTarget("[data-server]")) },
+};
+
+function startWait(reader) {
+  const commands = `--do=write x=9 --do=crash S3 --until=${reader.choose(GOALS)}`;
+  return reader.host.evaluate((host, commands) => host.startWait(commands), commands);
+}
+
+const pressRemote = (reader, key) => reader.host.locator(".figure-row .buttons > button").last().press(key);
+
+/** The `reached` and `interrupted` events of the latest `--until`, if there has been one. */
+const latestEvents = async (reader) => (await waitsOf(reader.host)).at(-1)?.events;
+
+async function goBack(reader) {
+  const before = await latestEvents(reader);
+  await pressRemote(reader, "PageUp");
+  await reader.settle();
+  expect(await latestEvents(reader), "going back ends no wait").toEqual(before);
+}
+
+async function returnToExample(reader) {
+  const button = reader.host.getByRole("button", { name: t("examples.back_to_step", ANY) });
+  if (!(await button.isVisible())) return;
+  const before = await latestEvents(reader);
+  await button.click();
+  await reader.settle();
+  if (before?.length === 0) expect(await latestEvents(reader), "another history").toEqual(["interrupted"]);
+}
+
+/** Each wait has ended at most once, in the way that its event says, and only the latest can be pending. */
+function checkWaits(waits) {
+  for (const wait of waits) {
+    const withoutEvent = wait === waits.at(-1) ? "pending" : "AbortError";
+    expect([
+      { events: ["reached"], outcome: "resolved" },
+      { events: ["interrupted"], outcome: "AbortError" },
+      { events: [], outcome: withoutEvent },
+    ]).toContainEqual(wait);
+  }
+}
 
 async function hover(reader) {
   const [x, y] = await reader.pickTarget(`${CONTROLS}, ${SHAPES}`);
@@ -134,6 +192,25 @@ export class RandomReader {
   }
 
   async run(steps) {
+    await this.#start(START_ADDRESSES[this.#seed % START_ADDRESSES.length]);
+    while (this.log.length < steps) await this.#step(ACTIONS);
+  }
+
+  /** Moves through lines and `--until` commands, and then plays on until the last command has ended. */
+  async readLines(steps) {
+    await this.#start(FIGURES);
+    await this.host.evaluate(watchWaits);
+    while (this.log.length < steps) {
+      await this.#step(READING_ACTIONS);
+      // A command's promise resolves in a timer after its goal is reached.
+      await this.page.clock.runFor(1);
+      checkWaits(await waitsOf(this.host));
+    }
+    await this.host.evaluate((host) => host.play());
+    while ((await latestEvents(this))?.length === 0) await this.page.clock.fastForward(250);
+  }
+
+  async #start(addresses) {
     const { page } = this;
     await page.addInitScript(makeBrowserRepeatable, this.#seed);
     await page.addInitScript(trackBackgroundWork);
@@ -149,15 +226,14 @@ export class RandomReader {
     page.on("dialog", (dialog) => dialog.accept());
 
     await this.resize(this.windows[0]);
-    await this.open(this.choose(START_ADDRESSES[this.#seed % START_ADDRESSES.length]));
-    while (this.log.length < steps) await this.#step();
+    await this.open(this.choose(addresses));
   }
 
-  async #step() {
-    const name = this.choose(WEIGHTED_ACTION_NAMES);
+  async #step(actions) {
+    const name = this.choose(Object.entries(actions).flatMap(([name, { weight }]) => Array(weight).fill(name)));
     // Log the name first, in case the action throws. The full line replaces it below.
     this.log.push(name);
-    await ACTIONS[name].perform(this);
+    await actions[name].perform(this);
     await this.settle();
     await this.page.clock.runFor(this.choose(WAITS_MS));
     await this.settle();

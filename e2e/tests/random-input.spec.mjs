@@ -25,5 +25,12 @@ for (let seed = FROM; seed < FROM + SEEDS; seed++) {
         expect(reader.log).toHaveLength(STEPS);
       });
     }
+
+    isolated("every --until settles once while the reader moves by lines", async ({ page, watch }, info) => {
+      watch.expects(/Service Worker registration blocked|ERR_ABORTED/);
+      const reader = new RandomReader(page, seed, false);
+      await reader.readLines(STEPS).finally(() => writeFile(info.outputPath("steps.txt"), reader.log.join("\n")));
+      expect(reader.log).toHaveLength(STEPS);
+    });
   });
 }
