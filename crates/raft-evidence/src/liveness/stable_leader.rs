@@ -126,7 +126,7 @@ impl LivenessChecker {
 
     /// Whether a server that never learned of its removal is a member again, and the leader is only now contacting it.
     /// Its election timer is then still running from the time when nobody owed it a heartbeat.
-    fn is_being_added_again(&self, server: NodeId, world: &World) -> bool {
+    pub(super) fn is_being_added_again(&self, server: NodeId, world: &World) -> bool {
         let leader = world.leader().and_then(|id| world.node_of(id));
         let (Some(leader), Some(node)) = (leader, world.node_of(server)) else {
             return false;

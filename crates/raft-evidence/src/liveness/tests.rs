@@ -155,6 +155,28 @@ fn a_server_that_knew_of_its_removal_may_not_time_out_when_added_again() {
     }
 }
 
+#[test]
+fn a_server_that_missed_its_removal_is_excused_only_until_the_leader_reaches_it() {
+    let server = NodeId(2);
+    let removal = Command::ChangeMembers {
+        change: Change::Remove(server),
+    };
+    let (verdict, mut checker, mut world) =
+        check_cluster(cluster_of(3), &[(900, Command::Crash { server }), (1_000, removal)]);
+    assert_eq!(verdict, Ok(()));
+    world.command(&Command::Restart { server }, &mut checker);
+    assert!(!checker.is_being_added_again(server, &world));
+
+    let change = Change::AddVoter(server);
+    world.command(&Command::ChangeMembers { change }, &mut checker);
+    let added = world.now();
+    // A message takes 10 to 15 ms.
+    for ms in (1..10).chain(16..200) {
+        checker.advance(&mut world, added.after_us(ms * MS)).unwrap();
+        assert_eq!(checker.is_being_added_again(server, &world), ms < 10, "{ms} ms");
+    }
+}
+
 /// The checker's verdict if server 2 were to time out now.
 fn pretend_timeout(checker: &mut LivenessChecker, world: &World) -> Result<(), Outage> {
     let term = world.server(NodeId(2)).unwrap().node().unwrap().current_term().next();
