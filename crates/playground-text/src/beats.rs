@@ -92,6 +92,8 @@ crate::texts! {
     confirms_writes(who: List, whom: List, things: List) = "{who} tells {whom} that {things} {things|is|are} written.",
         "{who} 响应 {whom}：{things} 已写入。";
     answers(who: List, whom: List, things: List) = "{who} tells {whom} that {things}.", "{who} 响应 {whom}：{things}。";
+    answers_late(who: List, whom: List, things: List) = "{who}’s reply from before its crash tells {whom} that {things}.",
+        "{who} 宕机前发出的响应送到了 {whom}：{things}。";
     answers_stale(who: List, whom: List, things: List) = "{who} tells {whom} that {things}, which is out of date.",
         "{who} 响应 {whom}：{things}，这是旧值。";
     answers_wrongly(who: List, whom: List, things: List) = "{who} tells {whom} that {things}, which is wrong.",
@@ -101,7 +103,7 @@ crate::texts! {
     turns_away(who: List, whom: List) = "{who} tells {whom} to try again.", "{who} 让 {whom} 重试。";
     retries(who: List, whom: List) = "{who} {who|gets|get} no reply and {who|tries|try} {whom}.", "{who} 等不到响应，向 {whom} 重试。";
     checks_leadership(who: List) = "Before answering, {who} checks that it is still the leader.", "{who} 先确认自己仍是 Leader，再响应。";
-    holds_read(who: List) = "{who} holds the read until its term’s first commit.", "{who} 要等本任期有条目提交，才处理读请求。";
+    holds_read(who: List) = "{who} holds the read until it commits an entry from its term.", "{who} 要等本任期有条目提交，才处理读请求。";
     uses_lease(who: List) = "{who} holds a lease, so it answers at once.", "{who} 的租约还有效，直接响应。";
 
     // Elections.
@@ -133,9 +135,9 @@ crate::texts! {
     defends_leader(who: List, whom: List) = "{who} {who|stands|stand} by the current leader and {who|refuses|refuse} {whom}.",
         "{who} 认为 Leader 还在，拒绝 {whom}。";
     /// More votes may be on their way, and the line before may have named them all.
-    wins(who: List, votes) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader.", "{who} 凑够 {votes} 票就当选 Leader。";
+    wins(who: List, votes) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader.", "{who} 凑够 {votes} 票，当选 Leader。";
     wins_term(who: List, votes, term) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader of term {term}.",
-        "{who} 凑够 {votes} 票，就成为任期 {term} 的 Leader。";
+        "{who} 凑够 {votes} 票，成为任期 {term} 的 Leader。";
     wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，成为任期 {term} 的 Leader。";
     gives_way(who: List, whom: List) = "{who} {who|hears|hear} from the leader, {whom}, and {who|gives|give} up.",
         "{who} 收到 Leader {whom} 的消息，放弃竞选。";
@@ -169,8 +171,8 @@ crate::texts! {
         "{who} 的条目 {index} 对不上，拒绝 {whom} 的请求。";
     goes_back(who: List, whom: List, index) = "{who} goes back and sends {whom} its log from entry {index}.",
         "{who} 往回退，从条目 {index} 起重发给 {whom}。";
-    commits(who: List, things: List) = "A majority has {things}, so {who} commits {things|it|them}.", "过半节点有了{things}，{who} 提交。";
-    commits_range(who: List, things: List) = "{who} commits {things}, which a majority has stored.", "过半节点已存下{things}，{who} 一并提交。";
+    commits(who: List, things: List) = "Once a majority has {things}, {who} commits {things|it|them}.", "过半节点存下{things}后，{who} 提交。";
+    commits_range(who: List, things: List) = "{who} commits {things} once a majority has caught up.", "过半节点存下{things}后，{who} 一并提交。";
     commits_lost_copy(who: List, things: List) = "{who} commits {things}, counting a copy that is gone.", "{who} 算上一个已丢失的副本，提交了{things}。";
     commits_with_no_op(who: List, things: List) = "{who} commits its no-op, and with it {things}.", "{who} 提交空条目，{things}随之提交。";
     holds_commit(who: List, things: List) = "{who} cannot commit {things} yet: it is from an older term.", "{things}来自旧任期，{who} 暂不能提交。";

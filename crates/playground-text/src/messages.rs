@@ -16,8 +16,8 @@ crate::texts! {
     log_is_empty = "is empty", "是空的";
 
     requests_vote(from, to, term, log: Text) =
-        "{from:name} asks {to:name} for its vote in term {term}; {from:name} reports only the log on its disk, which {log}",
-        "{from:name} 在任期 {term} 请求 {to:name} 投票；{from:name} 只报告已落盘的日志，这份日志{log}";
+        "{from:name} asks {to:name} for its vote in term {term}; {from:name} reports the log on its disk, which {log}",
+        "{from:name} 在任期 {term} 请求 {to:name} 投票；{from:name} 报告的是已落盘的日志，它{log}";
     grants_vote(from, to, term) = "{from:name} votes for {to:name} in term {term}", "{from:name} 在任期 {term} 投票给 {to:name}";
     denies_vote(from, to, term) = "{from:name}, in term {term}, refuses to vote for {to:name}", "{from:name} 处于任期 {term}，拒绝投票给 {to:name}";
     sends_heartbeat(from, to, term, commit_index) = "{from:name} sends {to:name} a heartbeat: term {term}, commit index {commit_index}",
@@ -34,8 +34,8 @@ crate::texts! {
         "{from:name} rejects {to:name}’s AppendEntries that starts after index {previous_index}",
         "{from:name} 拒绝 {to:name} 接在索引 {previous_index} 之后的复制请求";
     requests_pre_vote(from, to, term, log: Text) =
-        "{from:name} asks whether {to:name} would vote for it in term {term}; {from:name} reports only the log on its disk, which {log}",
-        "{from:name} 向 {to:name} 请求任期 {term} 的预投票；{from:name} 只报告已落盘的日志，这份日志{log}";
+        "{from:name} asks whether {to:name} would vote for it in term {term}; {from:name} reports the log on its disk, which {log}",
+        "{from:name} 向 {to:name} 请求任期 {term} 的预投票；{from:name} 报告的是已落盘的日志，它{log}";
     grants_pre_vote(from, to, term) = "{from:name} would vote for {to:name} in term {term}", "{from:name} 预投票同意 {to:name} 在任期 {term} 竞选";
     denies_pre_vote(from, to) = "{from:name} would not vote for {to:name}", "{from:name} 预投票拒绝 {to:name} 竞选";
     sends_snapshot(from, to, last_index, bytes) =

@@ -190,6 +190,8 @@ pub enum What {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
     Right,
+    /// The server has crashed while its answer was on the way.
+    Late,
     Stale,
     Wrong,
 }

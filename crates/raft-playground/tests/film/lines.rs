@@ -90,7 +90,8 @@ fn shows_event(line: &Text, scenes: &[Rc<Scene>]) -> bool {
             sends(|message| matches!(&message.cargo, Cargo::Refusal(why) if why.text(Lang::En) == "log behind"))
         }
         "denies_old_term" | "denies_second_vote" => sends(|message| matches!(message.cargo, Cargo::Refusal(_))),
-        "confirms_writes" | "answers" | "answers_stale" | "answers_wrongly" | "redirects" | "turns_away" => whom
+        "confirms_writes" | "answers" | "answers_late" | "answers_stale" | "answers_wrongly" | "redirects"
+        | "turns_away" => whom
             .iter()
             .all(|&client| who.iter().any(|&server| arrives(server, client))),
         "ignores_outsider" => who.iter().all(|&server| arrives(whom[0], server)),

@@ -72,6 +72,7 @@ impl Happening {
             What::Reads { is_local: true } => words::reads_locally(who, whom, things),
             What::ConfirmsWrites => words::confirms_writes(who, whom, things),
             What::Answers(Answer::Right) => words::answers(who, whom, things),
+            What::Answers(Answer::Late) => words::answers_late(who, whom, things),
             What::Answers(Answer::Stale) => words::answers_stale(who, whom, things),
             What::Answers(Answer::Wrong) => words::answers_wrongly(who, whom, things),
             What::Redirects { leader } => words::redirects(who, whom, leader),

@@ -10,6 +10,7 @@ use super::super::commands::duration_text;
 use super::super::step::StepContext;
 use crate::effects::log_before;
 use crate::explain::happening::{Answer, Happening, LinkChange, What};
+use crate::queries::is_down;
 use crate::sequence::operator_request;
 
 impl StepContext<'_> {
@@ -205,8 +206,9 @@ impl StepContext<'_> {
                 stale,
             } => {
                 let (what, thing) = match AnswerView::of(self.operation(client, serial)?, answer) {
-                    AnswerView::Written(write) => (What::ConfirmsWrites, request_name(&write)),
                     answer if stale => (What::Answers(Answer::Stale), answer.text()),
+                    answer if is_down(self.world(), from) => (What::Answers(Answer::Late), answer.text()),
+                    AnswerView::Written(write) => (What::ConfirmsWrites, request_name(&write)),
                     answer => (What::Answers(Answer::Right), answer.text()),
                 };
                 Happening {
@@ -214,7 +216,7 @@ impl StepContext<'_> {
                     ..self.between(what, Actor::Server(from.0), own(client)?)
                 }
             }
-            EventKind::TurnedAway { client, from, why, .. } => {
+            EventKind::TurnedAway { client, from, why, .. } if !is_down(self.world(), from) => {
                 let what = match why {
                     RetryReason::Refused(Refusal::NotLeader { leader: Some(leader) }) => {
                         What::Redirects { leader: leader.0 }

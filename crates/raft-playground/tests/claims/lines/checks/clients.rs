@@ -24,10 +24,15 @@ pub(super) const CHECKS: Table = &[
         )
     }),
     ("confirms_writes", |oracle, fact| match answer(oracle, fact) {
-        Some(AnswerView::Written(write)) => *label::brief(&write) == thing(fact),
+        Some(AnswerView::Written(write)) => *label::brief(&write) == thing(fact) && !oracle.now.is_down(fact.who()),
         _ => false,
     }),
-    ("answers", answers),
+    ("answers", |oracle, fact| {
+        answers(oracle, fact) && !oracle.now.is_down(fact.who())
+    }),
+    ("answers_late", |oracle, fact| {
+        answers(oracle, fact) && oracle.now.is_down(fact.who())
+    }),
     ("answers_stale", |oracle, fact| {
         let mut events = oracle.step.iter();
         answers(oracle, fact) && events.any(|event| matches!(event.kind, EventKind::Returned { stale: true, .. }))
