@@ -114,7 +114,7 @@ impl Session {
                 if self
                     .lines()
                     .is_some_and(|lines| lines.lead_to_goal && lines.are_steppable) => {}
-            Action::Backward if self.has_lines_or_previous_stop() => self.previous_line(),
+            Action::Backward if self.has_lines_or_previous_stop() || self.episode().is_some() => self.previous_line(),
             Action::NextLine => self.next_line(),
             Action::PreviousLine => self.previous_line(),
             Action::GoToLine(line) => self.go_to_line(line),

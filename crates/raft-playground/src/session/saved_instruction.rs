@@ -30,7 +30,8 @@ impl Session {
             write_optional(steps.deferred),
             write_moment(self.timeline().end()),
         ];
-        if let Some(episode) = self.episode()
+        if let Some(episode) = &self.place.episode
+            && self.timeline().moment() <= episode.to
             && let Some(goal) = write_goal(&episode.goal)
         {
             let line = self.place.screening.as_ref().and_then(Screening::line);

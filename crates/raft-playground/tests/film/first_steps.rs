@@ -163,6 +163,31 @@ fn reading_a_line_again_does_not_change_the_past() {
     }
 }
 
+#[test]
+fn page_up_stays_in_the_present_where_lines_cannot_be_stepped() {
+    let mut calm = visit(0);
+    calm.set_reduced_motion(true);
+    let mut constant = visit(0);
+    constant.update(Action::SetSlowdown { milli: 10_000 });
+    for mut session in [calm, constant] {
+        watch_after(&mut session, CRASH);
+        session.update(Action::Backward);
+        session.update(Action::WriteNext);
+        assert_eq!(session.scene().branches, 0);
+        assert!(!session.first_steps_done()[3]);
+    }
+}
+
+#[test]
+fn a_server_that_crashes_after_the_commit_was_not_down_for_it() {
+    let session = &mut visit(0);
+    check(session, WRITE, "y=2 is committed, because");
+    session.update(Action::Backward);
+    session.update(Action::Toggle { server: 3 });
+    watch_after(session, Action::Play);
+    assert!(conclusion(session).contains("y=2 is committed, because"));
+}
+
 /// Reloads as the page does, and checks that the guide shows the same.
 #[track_caller]
 fn reload(session: &mut Session) {

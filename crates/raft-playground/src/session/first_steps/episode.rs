@@ -10,7 +10,7 @@ use playground_model::situation::{Fate, Situation, Write};
 use playground_text::{Text, first_steps as words, story};
 use playground_view::queries::leader_node;
 use playground_view::situation::situation_at;
-use raft_core::Node;
+use raft_core::{Index, Node, NodeId, Term};
 use raft_sim::{Command, MilestoneKind, Moment, Timeline};
 
 use super::{has_established_leader, stage_of_split};
@@ -136,13 +136,7 @@ impl Goal {
                 (new != crashed).then(|| words::replaced(crashed, new))
             }
             Goal::Commit | Goal::Retry(_) if !is_answered || !is_commit_known(situation, timeline) => None,
-            Goal::Commit => {
-                let label = &situation.writes.last()?.label;
-                Some(match &situation.down[..] {
-                    [] => words::committed(label),
-                    down => words::committed_without(label, down.iter().copied().map(story::server).collect()),
-                })
-            }
+            Goal::Commit => conclude_commit(situation, timeline),
             Goal::Retry(write) => Some(words::retried(write, situation.sound_leader()?.server)),
             Goal::Split => conclude_split(situation),
             Goal::Repair { old, committed, .. } => {
@@ -166,6 +160,30 @@ impl Goal {
         let write = situation.writes.iter().find(|write| write.command == *stuck)?;
         matches!(write.fate, Fate::InNoLog | Fate::Sent { .. }).then_some(write)
     }
+}
+
+fn conclude_commit(situation: &Situation, timeline: &Timeline) -> Option<Text> {
+    let write = situation.writes.last()?;
+    // A server that has crashed with its copy may have been part of the majority.
+    let has_missed_it = |&server: &u64| match write.fate {
+        Fate::Committed {
+            entry: Some((index, term)),
+            ..
+        } => !timeline.world().has_on_disk(NodeId(server), Index(index), Term(term)),
+        _ => false,
+    };
+    let absent: Vec<Text> = situation
+        .down
+        .iter()
+        .copied()
+        .filter(has_missed_it)
+        .map(story::server)
+        .collect();
+    Some(if absent.is_empty() {
+        words::committed(&write.label)
+    } else {
+        words::committed_without(&write.label, absent)
+    })
 }
 
 fn conclude_split(situation: &Situation) -> Option<Text> {

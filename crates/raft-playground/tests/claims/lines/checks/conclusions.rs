@@ -10,7 +10,12 @@ pub(super) const CHECKS: Table = &[
     }),
     ("committed", |oracle, fact| oracle.now.commit_of(fact.write()).is_some()),
     ("committed_without", |oracle, fact| {
-        oracle.now.commit_of(fact.write()).is_some() && oracle.now.is_down(fact.named_server("down"))
+        let server = fact.named_server("down");
+        oracle.now.is_down(server)
+            && oracle
+                .now
+                .commit_of(fact.write())
+                .is_some_and(|entry| !oracle.now.has_entry(server, entry))
     }),
     ("two_leaders", |oracle, fact| {
         oracle.now.can_commit(fact.id("new")) && oracle.now.is_outdated(fact.id("old"))
