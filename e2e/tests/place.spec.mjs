@@ -136,6 +136,7 @@ test.describe("Start here", () => {
     await follow(page, playground);
     await playground.button(t("first_steps.too_few_servers")).click();
     await expect(playground.shapes()).toHaveCount(5);
+    expect((await playground.snapshot()).playing).toBe(true);
   });
 });
 

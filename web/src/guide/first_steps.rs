@@ -184,12 +184,20 @@ struct Instruction {
 impl Instruction {
     fn view(self, ui: &Ui) -> Html {
         let counter = |number| examples::step_in_short(number, INSTRUCTIONS.iter().sum()).text(ui.locale);
+        let sender = ui.clone();
+        let onclick = move |_| {
+            sender.send(self.action.clone());
+            // The last conclusion has paused playback, and the next instruction needs a leader.
+            if self.action.replaces_cluster() {
+                sender.send(Action::Play);
+            }
+        };
         html! {
             <div class="instruction">
                 <button
                     class={self.number.map(|_| "primary")}
                     aria-disabled={self.is_wait.then_some("true")}
-                    onclick={ui.click(self.action)}
+                    {onclick}
                 >
                     { self.label.text(ui.locale) }
                 </button>
