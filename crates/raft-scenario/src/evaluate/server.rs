@@ -38,6 +38,14 @@ impl ServerState {
         let leader = node.and_then(Node::leader_state);
         let in_term = |term: &Option<Term>| term.is_none() || *term == node.map(Node::current_term);
         let other_peers = |who: &ServerSelector| who.others_with_role(world).filter(move |&peer| peer != id);
+        // In "S2 can reach a follower", S2 can be the first follower itself. That alone should not make it true.
+        let doubt_self = |who: &ServerSelector, fits: &dyn Fn(NodeId) -> Truth| {
+            let has_others = who.ids(world) == [id] && other_peers(who).next().is_some();
+            if has_others && other_peers(who).all(|peer| fits(peer) == Ok(false)) {
+                return Err(Unknown::UnclearRole);
+            }
+            Ok(())
+        };
         Ok(match self {
             Self::Not(state) => !state.evaluate(id, Polarity::Negated, context)?,
             Self::Leads(term) => leader.is_some() && in_term(term),
@@ -73,6 +81,7 @@ impl ServerState {
                     who.holds_for_others(Counterpart::supportive(server?.id()), world, fits)?
                 };
                 let claim = if *is_reachable {
+                    doubt_self(who, &fits)?;
                     Polarity::Positive
                 } else {
                     Polarity::Negated
@@ -93,6 +102,7 @@ impl ServerState {
             Self::Log(terms) => has_log(server?, terms)?,
             Self::SameLog(who) => {
                 let fits = |peer| Ok(tally.have_same_log(server?, existing(peer)?));
+                doubt_self(who, &fits)?;
                 let first = who.holds_for_others(Counterpart::supportive(id), world, fits);
                 Polarity::Positive.for_role(first, other_peers(who).map(fits))?
             }
