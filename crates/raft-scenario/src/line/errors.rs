@@ -66,7 +66,6 @@ impl Line<'_> {
 
     /// The error for a line that does not continue with `what`.
     pub(crate) fn expected(&self, what: Text) -> ParseError {
-        // Skip the slow search for a hint.
         if self.source.hides_errors.get() {
             let found = String::new();
             return self.error(ParseErrorKind::Expected { what, found });
@@ -114,6 +113,10 @@ impl Line<'_> {
 
     /// Suggests what to write instead of the next word: advice for a known mistake, or a spelling correction.
     fn hint(&self) -> Option<Text> {
+        // The search is slow, and every valid line has optional parts that fail.
+        if self.source.hides_errors.get() {
+            return None;
+        }
         let advice = advice(&self.source.ascii[..self.at], self.rest());
         advice.or_else(|| self.nearest_keyword().map(|meant| hints::did_you_mean(&meant)))
     }
