@@ -21,14 +21,14 @@ jobs:
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6
-      - run: "PUZZLE_ATTEMPTS=50000 cargo test --locked -p raft-scenario --test integration puzzles::"
+      - run: "PUZZLE_ATTEMPTS=50000 cargo test --locked -p raft-scenario --test integration puzzles:: -- --include-ignored"
 
   properties:
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v6
-      - run: PROPTEST_RNG_SEED=$GITHUB_RUN_NUMBER PROPTEST_CASES=20000 cargo test --locked -p raft-core -p raft-sim
+      - run: PROPTEST_RNG_SEED=$GITHUB_RUN_NUMBER PROPTEST_CASES=20000 cargo test --locked -p raft-core -p raft-sim --tests -- --include-ignored
 
   libraries:
     runs-on: ubuntu-24.04

@@ -245,6 +245,7 @@ fn build_with_german(texts: &str) -> Result<[String; 2], String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn added_languages_fall_back_to_english_when_built_with_cargo() {
     let [chinese, german] =
         build_with_german("language.name = Deutsch\nstory.elected = {server:name} führt in Term {term}").unwrap();

@@ -308,6 +308,7 @@ mod tests {
     use crate::library;
 
     #[test]
+    #[ignore = "slow"]
     fn each_rule_example_has_a_concrete_outcome() {
         let library = library(Lang::En);
         let examples = library.chapters.iter().flat_map(|chapter| &chapter.examples);

@@ -155,6 +155,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn an_honest_cluster_agrees(
         members in 1..6u64,
         settings in settings(),

@@ -67,8 +67,8 @@ const QUICK_RULES: [Rule; 11] = [
 
 #[test]
 fn needed_rules_prevent_their_violations() {
-    let is_quick_run = std::env::var_os("QUICK_TESTS").is_some();
-    let rule_count = if is_quick_run { 3 } else { QUICK_RULES.len() };
+    let is_sampled = std::env::var_os("SAMPLED_TESTS").is_some();
+    let rule_count = if is_sampled { 3 } else { QUICK_RULES.len() };
     for NeededRule {
         rule,
         breaks: property,

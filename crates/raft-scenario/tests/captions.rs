@@ -153,6 +153,7 @@ fn play_with_claims(source: &str) -> Outcome {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_caption_is_true_at_its_moment() {
     let mut claims = 0;
     let mut wrong = Vec::new();

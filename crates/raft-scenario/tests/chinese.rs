@@ -92,13 +92,14 @@ fn damaged_lines(words: &[&str], index: usize, replacement: &str) -> Vec<String>
 
 /// Damages the built-in scenarios, and checks every parse error and failure that results.
 #[test]
+#[ignore = "slow"]
 fn mutated_scenarios_are_explained_in_chinese() {
     let mut tried = BTreeSet::new();
     let mut english = BTreeSet::new();
     let mut errors = 0;
     let mut failures = 0;
-    // A quick run takes only every sixth scenario.
-    let stride = std::env::var_os("QUICK_TESTS").map_or(1, |_| 6);
+    // CI takes only every sixth scenario.
+    let stride = std::env::var_os("SAMPLED_TESTS").map_or(1, |_| 6);
     for included in included::all().step_by(stride) {
         for text in damaged_copies(included.source, &mut tried) {
             match Scenario::parse_without_suggestions(&text, ServerNames::default()) {

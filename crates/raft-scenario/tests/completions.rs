@@ -169,6 +169,7 @@ fn the_subjects_of_included_conditions_are_offered() {
 /// Puts the cursor before each character of a malformed text and of a real scenario. No option may be listed twice, and
 /// a completion may not overwrite more than has been typed.
 #[test]
+#[ignore = "slow"]
 fn any_text_has_distinct_completions() {
     let malformed =
         "\u{feff}\0:\r\n ｔitle：“é\u{2028}\t-_ 1-\u{200b}at １０ms：cut S1→\rwhen S1 is not \0\n  say\n```";

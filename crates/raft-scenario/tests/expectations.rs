@@ -97,6 +97,7 @@ fn membership_conditions_use_the_leaders_configuration() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn double_negation_cancels_out() {
     let script = |nots| {
         let text = format!("{HEAD}at 0 ms: expect {}nobody leads", "not ".repeat(nots));

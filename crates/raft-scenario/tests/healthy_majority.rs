@@ -142,6 +142,7 @@ fn slow_writes_depose_no_leader() {
 
 /// S1 always starts an election first, and its own vote only reaches the disk after that election is over.
 #[test]
+#[ignore = "slow"]
 fn a_slow_disk_does_not_block_elections() {
     for election in ELECTIONS {
         for write_ms in [100, 150, 180, 200, 250, 290, 310, 600] {

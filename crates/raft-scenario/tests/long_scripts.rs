@@ -39,6 +39,7 @@ type ScriptOf = fn(u64) -> String;
 
 /// Each script is played at two sizes, one twice as long as the other in its text or its history.
 #[test]
+#[ignore = "slow"]
 fn work_grows_linearly_with_script_size() {
     let scripts: &[(&str, ScriptOf)] = &[
         ("a value that never comes", |size| {
@@ -118,6 +119,7 @@ fn endless_script_stops_with_a_reason() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn multiplying_messages_hit_the_limit() {
     // Each line doubles the messages in flight, so the limit is reached well before the last line.
     let double = "  duplicate the message\n".repeat(40);
@@ -127,6 +129,7 @@ fn multiplying_messages_hit_the_limit() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn timed_out_waits_count_towards_the_limit_even_if_undone() {
     // The last step of each group waits for an event that has just happened and does not happen again.
     let again = |nth| {
@@ -150,6 +153,7 @@ fn timed_out_waits_count_towards_the_limit_even_if_undone() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn conditions_that_take_too_long_are_named() {
     let wide = vec!["c1 was told x=1"; 2_000].join(" or ");
     let play = play_until_stopped(&format!("{BUSY}when {wide}"));
@@ -159,6 +163,7 @@ fn conditions_that_take_too_long_are_named() {
 
 /// If parsing took quadratic time in the line's length, this test would run for minutes.
 #[test]
+#[ignore = "slow"]
 fn a_line_can_be_long() {
     let many = vec!["S1 leads"; 38_000].join(" and ");
     let play = parse(&format!("at 0 ms: time out S1\nwhen {many}: expect {many}")).play();

@@ -113,6 +113,7 @@ fn small_writes_do_not_starve_a_large_one() {
 
 /// S3 lags behind only because it is slow. Despite frequent snapshots, the new leader must catch it up from the log.
 #[test]
+#[ignore = "slow"]
 fn a_new_leader_sends_no_snapshot_to_a_distant_follower() {
     for change in ["transfer leadership to S2", "crash S1; time out S2"] {
         for (servers, slow_down_s3) in [

@@ -101,6 +101,7 @@ fn regular_negation(condition: &str) -> Option<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_condition_holds_together_with_a_negation() {
     let listed = OPPOSITES
         .iter()

@@ -84,6 +84,7 @@ const HEADER_CHOICES: &[&[&str]] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn the_given_leader_wins_and_stays_with_random_headers() {
     for seed in 0..400 {
         let mut random = Random::new(seed);

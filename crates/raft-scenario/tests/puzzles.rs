@@ -85,6 +85,7 @@ fn each_puzzle_names_its_idea() {
 
 /// The automatic search must solve each puzzle, but neither in fewer moves than the author nor without the idea.
 #[test]
+#[ignore = "slow"]
 fn search_finds_no_shortcut() {
     let attempts = std::env::var("PUZZLE_ATTEMPTS").map_or(ATTEMPTS, |number| number.parse().expect("a number"));
     let mut shortcuts = Vec::new();

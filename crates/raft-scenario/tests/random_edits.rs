@@ -79,6 +79,7 @@ fn distinct_scenarios() -> impl Iterator<Item = &'static Included> {
 
 /// A text that is still a scenario can be played, even if it makes no sense.
 #[test]
+#[ignore = "slow"]
 fn edited_scenarios_play_and_replay() {
     let mut random = Random(7);
     let mut played = 0;
@@ -98,6 +99,7 @@ fn edited_scenarios_play_and_replay() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_edits_never_panic_and_errors_point_into_the_text() {
     let mut random = Random(42);
     for _ in 0..20 {

@@ -66,6 +66,7 @@ fn play_release(release: &str) -> PlayedRelease {
 }
 
 #[test]
+#[ignore = "slow"]
 fn scenarios_of_early_releases_hold() {
     assert_eq!(play_release("be85307").scenario_count, 62);
     assert_eq!(play_release("48a382b").scenario_count, 77);
@@ -82,6 +83,7 @@ const CORRECTED: [&str; 4] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn scenarios_of_later_releases_keep_their_histories() {
     for release in ["dc2a0e0c", "129c5561", "f6458532", "f585d304", "b27cf527"] {
         let played = play_release(release);
@@ -108,6 +110,7 @@ fn judge_solution(puzzle: &Play, solution: &Play) -> Verdict {
 }
 
 #[test]
+#[ignore = "slow"]
 fn released_solutions_solve_the_current_puzzles() {
     let mut count = 0;
     let releases = ["129c5561", "f6458532", "f585d304", "b27cf527", "49de3b65", "242bdbc0"];

@@ -35,6 +35,7 @@ fn check_all(is_selected: impl Fn(&Included) -> bool, check: impl Fn(&Included) 
 
 /// What a caption says must be true whatever the random numbers are.
 #[test]
+#[ignore = "slow"]
 fn scenarios_pass_with_any_seed() {
     const SEEDS: u64 = 20;
     check_all(
@@ -75,6 +76,7 @@ fn without_a_rule_something_breaks() {
 
 /// The same scripts, with all rules on: steps can time out, but no property is violated.
 #[test]
+#[ignore = "slow"]
 fn with_all_rules_nothing_breaks() {
     check_all(
         |included| !included.scenario().config.raft.rules.are_all_on(),

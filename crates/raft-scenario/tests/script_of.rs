@@ -39,6 +39,7 @@ fn assert_reproduced(recording: &Recording, end: Moment) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn included_scenarios_are_reproduced() {
     for included in included::all() {
         let play = included.scenario().play();
@@ -68,6 +69,7 @@ fn a_script_uses_the_ordinary_words() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_recordings_are_reproduced() {
     let mut kinds = HashSet::new();
     let mut texts = String::new();

@@ -18,6 +18,7 @@ fn exceeded_limit(script: &str) -> Option<(SizeLimit, usize)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_value_has_a_limit_wherever_it_appears() {
     let longest = "v".repeat(SizeLimit::Value.bytes_max());
     for script in [
@@ -49,6 +50,7 @@ fn a_line_and_a_scenario_have_limits() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn errors_and_failures_shorten_what_they_quote() {
     let long = "w".repeat(50_000);
     for script in [
@@ -87,6 +89,7 @@ fn a_failure_describes_only_the_start_of_a_wide_condition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn only_the_first_failures_are_reported() {
     let text = format!("title: t\n{}", "then: expect S2 leads\n".repeat(5_000));
     let failures = Scenario::parse(&text).unwrap().play().failures;

@@ -10,6 +10,7 @@ const HEADER: &str = "version: 2\ntitle: t\ntimeouts: manual\n";
 const REFUSED: char = 'x';
 
 #[test]
+#[ignore = "slow"]
 fn no_verdict_has_changed() {
     let values_of = |key| TABLE.lines().filter_map(move |line| line.strip_prefix(key));
     let after_name = |line: &'static str| line.split_once(": ").expect("a name and a colon").1;

@@ -40,6 +40,7 @@ fn a_code_with_a_few_changes_is_a_recording_or_an_error() {
 
 /// A long run of one byte can decode as huge counts and lengths, which must not cause huge allocations.
 #[test]
+#[ignore = "slow"]
 fn much_of_the_same_takes_little_memory() {
     for byte in 0..=255 {
         any_code::read(&vec![byte; 60_000]);

@@ -117,7 +117,7 @@ fn test() -> Command {
         .arg(
             switch(
                 "quick",
-                "Test the page's crates with fewer seeds, and run each journey once",
+                "Test the page's crates without the slow tests, and run the main journeys",
             )
             .conflicts_with_all(["native", "browser"]),
         )

@@ -29,7 +29,18 @@ pub(crate) fn page_crates() -> String {
     PAGE_CRATES.map(|name| format!("-p {name}")).join(" ")
 }
 
-/// Builds an example of the page's crates in the same way as the tests, so that it reuses their build.
+/// A cargo command that shares its libraries with the page's build.
+///
+/// Cargo chooses the features of dependencies from the selected packages, and compiles them again if the features
+/// differ. So the selection is always the same, and includes `xtask`, whose dependencies are already compiled.
+pub(crate) fn tool_cargo(subcommand: &str, words: &str) -> Command {
+    let packages = page_crates();
+    process::cargo(&format!(
+        "{subcommand} --locked --profile tool {packages} -p page-bindings -p xtask {words}"
+    ))
+}
+
+/// Builds an example of the page's crates in the same way as the slow tests, so that it reuses their build.
 pub(crate) fn build_example(name: &str) -> Result<PathBuf, String> {
     let file = format!("{name}{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join("target/suite/examples").join(&file).is_file() {
@@ -40,7 +51,7 @@ pub(crate) fn build_example(name: &str) -> Result<PathBuf, String> {
     Artifacts::build(process::cargo(&build))?.file(&file)
 }
 
-/// `cargo test` in the profile that the stages share, so that nothing is compiled twice.
+/// `cargo test` in the optimized profile that the long stages share.
 pub(crate) fn cargo_test(words: &str) -> Command {
     process::cargo(&format!("test --locked --no-fail-fast --profile suite {words}"))
 }

@@ -156,6 +156,7 @@ fn a_long_history_comes_with_the_example() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_script_too_large_for_a_link_is_reported() {
     let crashes = "crash S1; restart S1\n  ".repeat(6_000);
     let run = start(&format!("title: t\nat 0 ms:\n  {crashes}"));

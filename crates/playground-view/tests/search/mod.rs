@@ -71,6 +71,7 @@ fn measure(questions: &str) -> Counts {
 
 /// Each bound is a percentage: for example, at least 75% of the answerable questions must list their example first.
 #[test]
+#[ignore = "slow"]
 fn known_questions_find_their_examples() {
     let counts = measure(include_str!("questions.txt"));
     assert!(counts.first * 100 >= counts.answerable * 75, "{counts:?}");
@@ -210,6 +211,7 @@ fn a_keyword_leads_to_the_question_that_it_belongs_to() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_question_of_an_example_finds_it_first() {
     for library in [Lang::En, Lang::Zh].map(library) {
         let chapters = library.chapters.iter().filter(|chapter| !chapter.is_course);

@@ -11,7 +11,7 @@
 //!
 //! `lines` judges the generated subtitles, which are about several steps each.
 //!
-//! For a longer run: `CLAIM_SEEDS=2000 cargo test -p raft-playground --test integration claims::`
+//! For a longer run: `CLAIM_SEEDS=2000 cargo test -p raft-playground --test integration claims:: -- --ignored`
 
 mod cases;
 mod checks;
@@ -55,6 +55,7 @@ fn has_usual_seeds() -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_claim_is_true_and_every_check_catches_a_planted_fault() {
     let mut judge = Judge::new();
     let mut failures = Vec::new();
@@ -185,6 +186,7 @@ fn starting_session(seed: u64) -> Session {
 
 /// If an author hides the clients, no sentence on the page may mention one.
 #[test]
+#[ignore = "slow"]
 fn hidden_clients_are_not_mentioned() {
     const STEPS_PER_ACTION: i32 = 25;
     let hidden = page::without_clients();

@@ -114,6 +114,7 @@ impl Coverage {
 }
 
 #[test]
+#[ignore = "slow"]
 fn examples_cover_every_clause_and_switch() {
     let mut coverage = Coverage::default();
     for included in all().filter(|included| ["rules", "elections"].contains(&included.chapter)) {

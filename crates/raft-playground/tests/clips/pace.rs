@@ -40,6 +40,7 @@ fn waiting_is_shortened_and_the_loop_rests_at_its_end() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_clip_that_keeps_moving_can_still_be_posted() {
     let faults = (1..=14).map(|nth| match nth % 2 {
         1 => (

@@ -8,6 +8,7 @@ use raft_playground::view::library;
 use super::{default_film, frames, session_after, with_example, write};
 
 #[test]
+#[ignore = "slow"]
 fn every_example_fits_in_a_clip_and_in_a_strip() {
     for lang in [Lang::En, Lang::Zh] {
         let library = library(lang);

@@ -46,6 +46,7 @@ fn check(session: &mut Session, action: Action, expected: &str) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_button_leads_to_its_conclusion_whenever_the_reader_begins() {
     for wait_ms in (0..3_000).step_by(37) {
         let session = &mut visit(wait_ms);
@@ -206,6 +207,7 @@ fn reload(session: &mut Session) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_reload_keeps_the_line_the_conclusion_and_the_instruction() {
     for wait_ms in (0..900).step_by(113) {
         let session = &mut visit(wait_ms);

@@ -1,5 +1,5 @@
-//! Tests the pace and the lines as a reader sees them. With `--nocapture`, the test of every step of every example
-//! prints each step's lines and the timings.
+//! Tests the pace and the lines as a reader sees them. With `--ignored --nocapture`, the test of every step of every
+//! example prints each step's lines and the timings.
 
 mod causes;
 mod first_steps;
@@ -128,6 +128,7 @@ fn watch_examples(examples: impl Iterator<Item = Rc<Example>>, lang: Lang) -> (V
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_step_of_every_example_can_be_followed() {
     let (viewings, problems) = watch_examples(examples(Lang::En), Lang::En);
     let median_flight = |viewing: &Viewing| {
@@ -163,12 +164,14 @@ fn every_step_of_every_example_can_be_followed() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_chinese_lines_can_be_followed_too() {
     let (_, problems) = watch_examples(examples(Lang::Zh), Lang::Zh);
     assert!(problems.is_empty(), "{problems:#?}");
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_examples_can_be_followed_with_generated_lines() {
     for lang in [Lang::En, Lang::Zh] {
         let (viewings, problems) = watch_examples(examples(lang).filter(is_narrated).map(unnarrated), lang);
@@ -254,6 +257,7 @@ fn retries_do_not_drag_out_the_wait_for_an_election() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_clicks_are_narrated_and_do_not_change_with_the_pace() {
     for seed in 0..20 {
         let mut session = quiet_cluster(seed);
@@ -290,6 +294,7 @@ fn random_clicks_are_narrated_and_do_not_change_with_the_pace() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_quiet_cluster_does_not_race_and_a_busy_one_does_not_crawl() {
     for writes in [0, 1, 10, 100] {
         let mut session = quiet_cluster(1);

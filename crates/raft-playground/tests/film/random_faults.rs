@@ -125,6 +125,7 @@ fn a_puzzle_refuses_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_missing_rule_is_usually_found_within_two_minutes() {
     let is_found = |&seed: &u64| {
         let mut session = switched_on(seed);

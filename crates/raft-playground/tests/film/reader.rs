@@ -33,6 +33,7 @@ fn press(session: &mut Session, action: Action) -> (usize, Option<usize>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn next_and_back_visit_every_line_of_every_example_at_the_same_moments() {
     for example in library(Lang::En)
         .chapters

@@ -126,6 +126,7 @@ fn slow_machines_update_panels_less_often() {
 /// An update's cost is measured against normal frames. One stalled frame, whenever it occurs, must not make normal
 /// frames look so slow that updates seem cheap.
 #[test]
+#[ignore = "slow"]
 fn the_lower_rate_of_panel_updates_survives_a_stall() {
     for at_us in (1_000_000..4_000_000).step_by(50_000) {
         let machine = Machine {

@@ -7,6 +7,7 @@ use raft_playground::session::{Action, Session};
 use raft_playground::view::library;
 
 #[test]
+#[ignore = "slow"]
 fn every_example_with_up_to_five_servers_has_room_for_its_key() {
     const LAPTOP: (f64, f64) = (838.0, 453.0);
     const ARTICLE: (f64, f64) = (670.0, 344.0);

@@ -110,11 +110,13 @@ fn assert_labels_are_clear(lang: Lang) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn english_labels_are_clear_at_every_stop() {
     assert_labels_are_clear(Lang::En);
 }
 
 #[test]
+#[ignore = "slow"]
 fn chinese_labels_are_clear_at_every_stop() {
     assert_labels_are_clear(Lang::Zh);
 }
@@ -177,6 +179,7 @@ fn covers(mark: &Mark, word: &Word) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_message_or_effect_covers_text_at_any_stop() {
     for lang in [Lang::En, Lang::Zh] {
         at_every_stop(lang, |session| {
@@ -196,6 +199,7 @@ fn no_message_or_effect_covers_text_at_any_stop() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_arrow_strikes_through_a_label_at_any_stop() {
     for lang in [Lang::En, Lang::Zh] {
         at_every_stop(lang, |session| {
@@ -227,6 +231,7 @@ fn struck_texts(picture: &Picture, scene: &Scene, now_us: u64) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_text_is_covered_wherever_an_election_or_a_write_is_paused() {
     for leader in 1..=5 {
         let mut script = format!("at 0 ms: time out S{leader}\n");
@@ -284,6 +289,7 @@ fn assert_messages_pass(ring: &Ring, a: u64, b: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_example_with_up_to_five_servers_shows_its_values_and_answers() {
     at_every_stop(Lang::En, |session| {
         let scene = session.scene();
@@ -308,6 +314,7 @@ fn shows_values_and_answers(ring: &Ring, scene: &Scene) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_text_is_cut_off_in_an_article_or_on_a_phone() {
     for lang in [Lang::En, Lang::Zh] {
         at_every_stop(lang, |session| {
@@ -323,6 +330,7 @@ fn no_text_is_cut_off_in_an_article_or_on_a_phone() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_server_has_a_log_and_the_first_client_has_a_place() {
     for width in (280..1_400).step_by(73) {
         for height in (200..1_000).step_by(67) {

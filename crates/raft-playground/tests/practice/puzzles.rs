@@ -140,6 +140,7 @@ fn waiting_after_a_useless_move_hints_to_try_more() {
 /// Cuts every pair of links. If the two links share a server, at most 15 seconds of playback solve the puzzle.
 /// Otherwise the page reports a dead end at once.
 #[test]
+#[ignore = "slow"]
 fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
     let puzzle = example("two-links");
     let links: Vec<(u64, u64)> = (1..=5).flat_map(|a| (a + 1..=5).map(move |b| (a, b))).collect();

@@ -145,6 +145,7 @@ fn a_selected_arrow_goes_to_its_flight_and_marks_its_causes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_quiet_minute_is_one_line_and_a_busy_one_is_cut_short() {
     let mut session = shown(Session::new(7));
     session.seek_to_us(60_000_000);

@@ -4,7 +4,8 @@
 //! event at which it is attached. Three things must hold: the parts are in the order of their events, no important
 //! event is missing, and no part is covered or cut off.
 //!
-//! For a longer run: `SEQUENCE_SEEDS=2000 cargo test -p raft-playground --test integration sequence::order`
+//! For a longer run:
+//! `SEQUENCE_SEEDS=2000 cargo test -p raft-playground --test integration sequence::order -- --ignored`
 
 use std::collections::HashMap;
 use std::ops::RangeInclusive;
@@ -213,6 +214,7 @@ fn events_until(session: &Session, end: Instant) -> HashMap<u64, Event> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_stop_of_every_example_is_drawn_in_order() {
     let chapters = library(Lang::En)
         .chapters
@@ -238,6 +240,7 @@ fn every_stop_of_every_example_is_drawn_in_order() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_are_drawn_in_order() {
     let seeds = std::env::var("SEQUENCE_SEEDS").map_or(SEEDS, |seeds| seeds.parse().expect("a number of seeds"));
     let mut late = 0;

@@ -24,6 +24,7 @@ const BY_LINES: [Action; 6] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn the_place_belongs_to_one_history_under_random_input() {
     let library = library(Lang::En);
     let mut outcomes = Vec::new();

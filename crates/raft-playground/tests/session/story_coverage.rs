@@ -173,6 +173,7 @@ const STANDARD_TEXTS: &[&str] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn the_story_covers_every_notable_event() {
     // One entry per message, so entries from an earlier term arrive before the leader's own.
     let settings = Settings {

@@ -147,6 +147,7 @@ fn check_causes_end_at_write(seed: u64, wait_us: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn causes_include_earlier_decisions() {
     // A server that denies a vote has already voted; a follower that commits has learned of the leader's commit.
     let mut denials = 0;

@@ -25,6 +25,7 @@ fn an_event_without_a_story_line_has_a_description() {
 
 /// Samples one message every 3 ms. A workload and a leader's crash provide messages of many kinds.
 #[test]
+#[ignore = "slow"]
 fn every_server_message_explains_why_it_was_sent() {
     const CRASH_US: u64 = 1_500_000;
     let mut session = session_with_leader(7);

@@ -75,6 +75,7 @@ fn layouts_to_check() -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_verdicts_agree_with_quorum_arithmetic() {
     let mut rows = 0;
     for text in layouts_to_check() {

@@ -76,6 +76,7 @@ fn is_accepted(wording: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_suggested_wording_parses() {
     let mut count = 0;
     let mut refused = Vec::new();

@@ -1,53 +1,43 @@
 //! The native tests of the workspace's crates, divided into what `--quick` runs and the rest.
 //!
-//! Cargo chooses the features of dependencies from the selected packages, and compiles them again if the features
-//! differ. So there are only three selections: the page's crates, `xtask`, and all others.
+//! In the page's crates, a slow test is marked `#[ignore = "slow"]`. The others run unoptimized, with the libraries
+//! that the page's build has compiled. The slow ones and the other crates' tests are optimized.
 
 use std::process::Command;
 
-use crate::native::{PAGE_CRATES, page_crates};
+use crate::native::{PAGE_CRATES, page_crates, tool_cargo};
 use crate::process::{self, TaskResult};
 use crate::toolchains::Toolchain;
 use crate::{native, say};
 
-/// The end of a test's name if it calls cargo, which can take a minute.
-const CALLS_CARGO: &str = "_with_cargo";
+/// These variables limit the longest searches to a fixed sample. Every test still runs.
+const SAMPLE: [(&str, &str); 2] = [("SAMPLED_TESTS", "1"), ("CLAIM_SEEDS", "12")];
 
-/// These variables shorten the longest searches. Every test still runs.
-const FEWER_SEEDS: [(&str, &str); 3] = [("QUICK_TESTS", "1"), ("CLAIM_SEEDS", "12"), ("PROPTEST_CASES", "100")];
+/// Runs the unit and integration tests of the page's crates and of `xtask`, except the slow ones.
+pub(super) fn test_page_crates() -> TaskResult {
+    say::step("testing the page's crates; the ignored tests are the slow ones");
+    native::run(tool_cargo("test", "--no-fail-fast --tests -- --format=terse"))
+}
 
-/// Runs the unit and integration tests of the page's crates, except those that call cargo.
-pub(super) fn test_page_crates(is_brief: bool) -> TaskResult {
-    say::step("testing the page's crates: about 6 minutes from a cold build");
-    // No other stage would run an ignored test of these crates.
-    let options = format!("--format=terse --include-ignored --skip {CALLS_CARGO}");
-    let words = format!("{} --tests -- {options}", page_crates());
+pub(super) fn test_slow(is_brief: bool) -> TaskResult {
+    say::step("running the slow tests of the page's crates, optimized");
+    let words = format!("{} --tests -- --format=terse --ignored", page_crates());
     run(native::cargo_test(&words), is_brief)
 }
 
-/// Runs the doc tests of the page's crates.
 pub(super) fn test_docs() -> TaskResult {
-    say::step("running the doc tests of the page's crates: about 10 seconds");
-    native::run(native::cargo_test(&format!("--quiet {} --doc", page_crates())))
+    say::step("running the doc tests of the page's crates");
+    native::run(tool_cargo("test", "--quiet --no-fail-fast --doc"))
 }
 
-/// Builds the example programs of the page's crates, and runs their tests that call cargo.
-pub(super) fn test_other_builds() -> TaskResult {
-    say::step("building the example programs, and running the tests that call cargo: about 1 minute");
-    // Without an option that chooses targets, `cargo test` also builds the examples.
-    native::run(native::cargo_test(&format!(
-        "--quiet {} -- {CALLS_CARGO}",
-        page_crates()
-    )))
+pub(super) fn build_examples() -> TaskResult {
+    say::step("building the example programs of the page's crates");
+    process::run(tool_cargo("build", "--quiet --examples"))
 }
 
 pub(super) fn test_other_crates(is_brief: bool) -> TaskResult {
-    say::step("testing the other crates: about 4 minutes from a cold build");
-    let others = test_of_other_crates("-- --format=terse");
-    // In its own profile, `xtask` has already compiled its dependencies.
-    let xtask = process::cargo("test --locked --profile tool -p xtask -- --format=terse");
-    let outcomes = [others, xtask].map(|tests| run(tests, is_brief));
-    outcomes.into_iter().collect()
+    say::step("testing the other crates");
+    run(test_of_other_crates("-- --format=terse"), is_brief)
 }
 
 /// Runs the tests that need a toolchain, or only those named in `sample`.
@@ -75,7 +65,7 @@ fn test_of_other_crates(words: &str) -> Command {
 
 fn run(mut tests: Command, is_brief: bool) -> TaskResult {
     if is_brief {
-        tests.envs(FEWER_SEEDS);
+        tests.envs(SAMPLE);
     }
     native::run(tests)
 }

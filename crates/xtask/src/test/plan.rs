@@ -70,10 +70,10 @@ pub(super) fn omissions(flags: &Flags) -> Option<String> {
     let suites = chosen_suites(flags);
     // `--ci` follows `--quick`, so those stages have run in both cases.
     let left_out = stage_names(|stage| !suites.contains(&stage.suite) && !QUICK.contains(&stage.suite));
-    let mut note = format!("--{command} used fewer seeds, and left out: {left_out}.\n");
+    let mut note = format!("--{command} left out: {left_out}.\n");
     let sampled = stage_names(|stage| suites.contains(&stage.suite) && stage.sample.is_some());
     if !sampled.is_empty() {
-        note += &format!("It ran only a sample of: {sampled}.\n");
+        note += &format!("It used fewer seeds, and ran only a sample of: {sampled}.\n");
     }
     Some(note + "Run everything with `cargo xtask test`.\n")
 }
@@ -137,7 +137,7 @@ mod tests {
         let note = |line| omissions(&flags(line)).unwrap_or_default();
         let quick = note("test --quick");
         assert!(
-            quick.contains("other crates") && quick.contains("Firefox tests"),
+            quick.contains("slow tests") && quick.contains("Firefox tests"),
             "{quick}"
         );
         assert!(!quick.contains("page crates") && !quick.contains(PAGE_BUILD), "{quick}");

@@ -60,7 +60,7 @@ impl Stage {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Suite {
-    /// The tests of the crates that the page is made of.
+    /// The tests of the crates that the page is made of, except the slow ones.
     PageCrates,
     /// The other tests that need no browser.
     Native,
@@ -93,11 +93,10 @@ const LAB_SAMPLE: &[&str] = &[
 const FIREFOX_SAMPLE: &[&str] = &["cluster.spec", "page.spec", "same-bits.spec"];
 
 pub(super) const STAGES: &[Stage] = &[
-    Stage::new("page crates", Suite::PageCrates, |setup| {
-        crates::test_page_crates(setup.is_brief)
-    }),
+    Stage::new("page crates", Suite::PageCrates, |_| crates::test_page_crates()),
+    Stage::new("slow tests", Suite::Native, |setup| crates::test_slow(setup.is_brief)),
     Stage::new("doc tests", Suite::Native, |_| crates::test_docs()),
-    Stage::new("other builds", Suite::Native, |_| crates::test_other_builds()),
+    Stage::new("example programs", Suite::Native, |_| crates::build_examples()),
     Stage::new("other crates", Suite::Native, |setup| {
         crates::test_other_crates(setup.is_brief)
     }),

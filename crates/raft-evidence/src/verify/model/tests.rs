@@ -60,7 +60,7 @@ fn test_bounds(style: ElectionStyle) -> Vec<Bound> {
         },
         Bound { timeouts: 2, ..base },
     ];
-    if std::env::var_os("QUICK_TESTS").is_some() {
+    if std::env::var_os("SAMPLED_TESTS").is_some() {
         bounds.truncate(1);
     }
     bounds

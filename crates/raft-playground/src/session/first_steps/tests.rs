@@ -139,6 +139,7 @@ fn tick_the_rest_by_crashing_a_past_leader(session: &mut Session) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_deferred_step_waits_for_a_leader() {
     for seed in 0..20 {
         for step_index in STEPS {
@@ -167,6 +168,7 @@ fn a_command_cancels_a_deferred_step() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_partition_step_goes_through_every_stage() {
     for seed in 0..20 {
         let mut session = Session::new(seed);

@@ -24,6 +24,7 @@ use super::{ACTIONS, has_usual_seeds, reader, seeds, starting_session};
 use crate::film::{examples, unnarrated};
 
 #[test]
+#[ignore = "slow"]
 fn every_line_is_true_and_every_argument_is_checked() {
     let mut jury = Jury::default();
     for example in examples(Lang::En) {

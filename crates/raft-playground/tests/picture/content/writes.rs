@@ -40,6 +40,7 @@ fn a_write_can_be_followed_from_the_client_and_back() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_heartbeats_reply_never_looks_like_the_acknowledgment_of_a_write() {
     for sent_ms in (280..355).step_by(5) {
         let (labeled, plain) = acknowledgments_of_a_write(sent_ms);

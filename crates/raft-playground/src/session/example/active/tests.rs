@@ -64,6 +64,7 @@ fn a_command_between_captions_keeps_time_running() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn time_runs_from_caption_to_caption_and_stops_there() {
     let library = library(Lang::En);
     for example in library.chapters.iter().flat_map(|chapter| &chapter.examples) {
@@ -153,6 +154,7 @@ fn a_rule_has_a_link_for_each_of_its_histories() {
 /// Running a script already simulates its history. A session that is handed this *prepared* history must show the same
 /// as one that replays the example.
 #[test]
+#[ignore = "slow"]
 fn a_long_history_is_not_replayed_again() {
     let text = "\
 title: t

@@ -58,6 +58,7 @@ fn follow_guide(session: &mut Session, until: usize) {
 
 /// At each step, the user first takes a detour. The hints must still lead to the end of the tour.
 #[test]
+#[ignore = "slow"]
 fn the_guide_always_leads_to_the_end_of_a_step() {
     let detours = [
         vec![Action::Play],
