@@ -32,7 +32,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 }
 
 fn simulation() -> TaskResult {
-    say::step("benchmarking the simulation: about 4 minutes to build, 1 minute to run");
+    say::step("benchmarking the simulation");
     let wasm = simulation_as_wasm()?;
     let bench = "run --release --locked --package raft-evidence -- bench --wasm";
     let figures = process::run(process::cargo(bench).arg(wasm));
@@ -55,7 +55,7 @@ fn simulation_as_wasm() -> Result<PathBuf, String> {
 }
 
 fn peer() -> TaskResult {
-    say::step("comparing the core with the `raft` crate: about 2 minutes to build and run");
+    say::step("comparing the core with the `raft` crate");
     process::run(process::cargo(&format!(
         "run --release --locked --manifest-path {PEER} --target-dir target/peer"
     )))
@@ -64,5 +64,5 @@ fn peer() -> TaskResult {
 fn in_browser() -> TaskResult {
     tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM].concat())?;
     page::build()?;
-    browser::script("bench", "about 10 minutes")
+    browser::script("bench")
 }

@@ -9,13 +9,13 @@ use crate::say;
 use crate::tools;
 
 /// Runs a script of `e2e/package.json`. The page must be built and the tools installed.
-pub(crate) fn script(name: &str, takes: &str) -> TaskResult {
-    process::run(command(name, takes)?)
+pub(crate) fn script(name: &str) -> TaskResult {
+    process::run(command(name)?)
 }
 
 /// Announces such a script, and returns the command that runs it.
-pub(crate) fn command(name: &str, takes: &str) -> Result<Command, String> {
-    say::step(&format!("running the e2e script `{name}` in browsers: {takes}"));
+pub(crate) fn command(name: &str) -> Result<Command, String> {
+    say::step(&format!("running the e2e script `{name}` in browsers"));
     let mut command = tools::e2e_script(name)?;
     command.env("PLAYGROUND_PORT", free_port()?.to_string());
     Ok(command)

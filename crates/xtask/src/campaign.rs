@@ -9,10 +9,7 @@ pub(crate) const EVIDENCE: &str = "run --profile campaign --locked --package raf
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let seeds = *flags.get_one::<u64>("seeds").unwrap_or(&1_000);
-    let minutes = seeds.div_ceil(5_000);
-    say::step(&format!(
-        "simulating {seeds} clusters with random faults: about 2 minutes to build, {minutes} to run"
-    ));
+    say::step(&format!("simulating {seeds} clusters with random faults"));
     process::run(process::cargo(&words(flags)))
 }
 

@@ -7,7 +7,7 @@ use crate::process::{self, TaskResult};
 use crate::say;
 
 pub(crate) fn run(_: &Flags) -> TaskResult {
-    say::step("simulating 5,100 leader crashes for Figure 16: about 2 minutes to build, 10 seconds to run");
+    say::step("simulating 5,100 leader crashes for Figure 16");
     process::run(process::cargo(
         "run --release --locked --package raft-evidence -- figure16",
     ))

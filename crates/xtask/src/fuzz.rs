@@ -84,10 +84,7 @@ fn fuzz(target: &FuzzTarget, seconds: u64) -> TaskResult {
     }
     tools::require(&[&tools::CARGO_FUZZ])?;
 
-    say::step(&format!(
-        "fuzzing {}: about 1 minute to build, {seconds} seconds to run",
-        target.description
-    ));
+    say::step(&format!("fuzzing {} for {seconds} seconds", target.description));
     let corpus = process::root().join(target.corpus());
     std::fs::create_dir_all(&corpus)
         .map_err(|error| format!("cannot create the folder {}: {error}", corpus.display()))?;

@@ -16,7 +16,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     say::step("linting the test harness for `raft` and `openraft`");
     process::run(process::cargo(&format!("clippy {package} -- --deny warnings")))?;
 
-    say::step("running both libraries: about 3 minutes the first time");
+    say::step("running both libraries");
     let mut command = process::cargo(&format!("run {package} -- {from} {seeds}"));
     process::run(command.env("RAFT_TRACE", process::root().join("target/peer/openraft.jsonl")))
 }

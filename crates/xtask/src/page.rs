@@ -48,8 +48,8 @@ pub(crate) fn dist_folder() -> PathBuf {
 pub(crate) fn build_with(profile: Profile) -> Result<Files, String> {
     say::step(match profile {
         Profile::Quick if profile.page_folder().is_dir() => "rebuilding the page",
-        Profile::Quick => "building the page: about 4 minutes the first time",
-        Profile::Optimized => "building the optimized page: up to 5 minutes",
+        Profile::Quick => "building the page, which takes several minutes the first time",
+        Profile::Optimized => "building the optimized page, which takes several minutes",
     });
     let _lock = profile.lock()?;
     let environment = profile.environment();

@@ -10,6 +10,6 @@ use crate::say;
 const TABLE: &str = "crates/raft-evidence/rules.md";
 
 pub(crate) fn run(_: &Flags) -> TaskResult {
-    say::step("searching for what breaks without each of the 32 rules: about 2 minutes to build, a few to run");
+    say::step("searching for what breaks without each of the 32 rules");
     process::run(process::cargo(&format!("{EVIDENCE} rules {TABLE}")))
 }

@@ -17,5 +17,5 @@ pub(crate) fn run(_: &Flags) -> TaskResult {
         .concat(),
     )?;
     page::build()?;
-    browser::script("screenshots", "about 1 minute")
+    browser::script("screenshots")
 }

@@ -26,7 +26,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
 /// Makes the folder from the built page. `address` is the site's public URL, if known.
 pub(crate) fn make(address: Option<&str>) -> TaskResult {
-    say::step("compressing the files: about 10 seconds");
+    say::step("compressing the files");
     let mut site = Files::new();
     let mut page = files::read(&page::dist_folder())?;
     if let Some(address) = address {

@@ -43,7 +43,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 
     page::build()?;
     package::make(&page::dist_folder(), None)?;
-    let mut tests = browser::command("systems", "about 10 minutes for all systems")?;
+    let mut tests = browser::command("systems")?;
     tests
         .env("PATH", tools::path())
         .env("PLAYGROUND_SYSTEMS", chosen.join(" "));

@@ -31,8 +31,6 @@ pub(crate) struct Tool {
     /// Includes the version if it is pinned.
     name: &'static str,
     purpose: &'static str,
-    /// How long the installation takes on two cores.
-    takes: &'static str,
     source: Source,
 }
 
@@ -58,7 +56,6 @@ enum Source {
 pub(crate) const NODE: Tool = Tool {
     name: "Node.js 20.19 or later",
     purpose: "runs the build's scripts and the tests",
-    takes: "a minute",
     source: Source::Node(Node { oldest: [20, 19] }),
 };
 
@@ -71,35 +68,30 @@ pub(crate) const NODE_24: Tool = Tool {
 pub(crate) const WASM_TARGET: Tool = Tool {
     name: "the Rust target wasm32-unknown-unknown",
     purpose: "the page is compiled to WebAssembly",
-    takes: "about 10 seconds",
     source: Source::Target(RustTarget("wasm32-unknown-unknown")),
 };
 
 pub(crate) const BARE_METAL_TARGET: Tool = Tool {
     name: "the Rust target thumbv7em-none-eabihf",
     purpose: "raft-core must build without the standard library",
-    takes: "about 10 seconds",
     source: Source::Target(RustTarget("thumbv7em-none-eabihf")),
 };
 
 pub(crate) const RUSTFMT: Tool = Tool {
     name: "rustfmt",
     purpose: "checks formatting",
-    takes: "about 10 seconds",
     source: Source::Component(Component("rustfmt")),
 };
 
 pub(crate) const CLIPPY: Tool = Tool {
     name: "clippy",
     purpose: "catches common mistakes",
-    takes: "about 10 seconds",
     source: Source::Component(Component("clippy")),
 };
 
 pub(crate) const TRUNK: Tool = Tool {
     name: "Trunk 0.21.14",
     purpose: "builds the page for those who prefer it",
-    takes: "about 5 minutes, once per machine",
     source: Source::Program(Program {
         package: "trunk",
         version: "0.21.14",
@@ -113,7 +105,6 @@ pub(crate) const TRUNK: Tool = Tool {
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen 0.2.129",
     purpose: "Trunk needs this command",
-    takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "wasm-bindgen-cli",
         version: "0.2.129",
@@ -126,7 +117,6 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
 pub(crate) const TYPOS: Tool = Tool {
     name: "typos 1.52.0",
     purpose: "checks spelling",
-    takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "typos-cli",
         version: "1.52.0",
@@ -139,7 +129,6 @@ pub(crate) const TYPOS: Tool = Tool {
 pub(crate) const CARGO_SHEAR: Tool = Tool {
     name: "cargo-shear 1.13.0",
     purpose: "finds unused dependencies",
-    takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "cargo-shear",
         version: "1.13.0",
@@ -152,7 +141,6 @@ pub(crate) const CARGO_SHEAR: Tool = Tool {
 pub(crate) const CARGO_FUZZ: Tool = Tool {
     name: "cargo-fuzz 0.13.1",
     purpose: "builds and runs the fuzz target",
-    takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "cargo-fuzz",
         version: "0.13.1",
@@ -165,7 +153,6 @@ pub(crate) const CARGO_FUZZ: Tool = Tool {
 pub(crate) const MDBOOK: Tool = Tool {
     name: "mdBook 0.5.4",
     purpose: "builds a site from the manual's recipe",
-    takes: "about 2 minutes, once per machine",
     source: Source::Program(Program {
         package: "mdbook",
         version: "0.5.4",
@@ -178,7 +165,6 @@ pub(crate) const MDBOOK: Tool = Tool {
 pub(crate) const RESVG: Tool = Tool {
     name: "resvg 0.47.0",
     purpose: "must draw a figure's image as Chromium does",
-    takes: "about 1 minute, once per machine",
     source: Source::Program(Program {
         package: "resvg",
         version: "0.47.0",
@@ -192,7 +178,6 @@ pub(crate) const RESVG: Tool = Tool {
 pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
     name: "ESLint 10.17.0 with TypeScript 7.0.2",
     purpose: "check the JavaScript code; Ruff and Pyright are included for the Python code",
-    takes: "about 10 seconds",
     source: Source::Folder(Folder(".")),
 };
 
@@ -200,7 +185,6 @@ pub(crate) const JAVASCRIPT_CHECKS: Tool = Tool {
 pub(crate) const WASM_OPT: Tool = Tool {
     name: "esbuild with wasm-opt 132",
     purpose: "optimize the WebAssembly, bundle the scripts and serve the page",
-    takes: "about 10 seconds",
     source: Source::Folder(Folder("web")),
 };
 
@@ -208,7 +192,6 @@ pub(crate) const WASM_OPT: Tool = Tool {
 pub(crate) const BROWSER_TESTS: Tool = Tool {
     name: "Playwright 1.64.1 with axe",
     purpose: "drives the browsers and checks the page's accessibility",
-    takes: "about 10 seconds",
     source: Source::Folder(Folder("e2e")),
 };
 
@@ -216,14 +199,12 @@ pub(crate) const BROWSER_TESTS: Tool = Tool {
 pub(crate) const PACKAGE_TESTS: Tool = Tool {
     name: "Vite with React and Preact",
     purpose: "used to test the npm package in an app",
-    takes: "about 10 seconds",
     source: Source::Folder(Folder("e2e/package")),
 };
 
 pub(crate) const CHROMIUM: Tool = Tool {
     name: "Chromium",
     purpose: "used to test the page",
-    takes: "about 2 minutes",
     source: Source::Browser(
         Package {
             // The first has no browser UI, and runs the tests about 20% faster.
@@ -247,7 +228,6 @@ pub(crate) const CHROMIUM: Tool = Tool {
 pub(crate) const FIREFOX: Tool = Tool {
     name: "Firefox",
     purpose: "used to test the page",
-    takes: "about 1 minute",
     source: Source::Browser(
         Package {
             names: &["firefox-esr", "firefox"],
@@ -268,7 +248,6 @@ pub(crate) const FIREFOX: Tool = Tool {
 pub(crate) const WEBKIT: Tool = Tool {
     name: "WebKit",
     purpose: "used to test the page in the iPhone's browser engine",
-    takes: "about 1 minute",
     source: Source::Package(Package {
         names: &["webkit2gtk-driver", "webkitgtk-webdriver"],
         programs: &["WebKitWebDriver"],
@@ -280,7 +259,6 @@ pub(crate) const WEBKIT: Tool = Tool {
 pub(crate) const SCREEN: Tool = Tool {
     name: "Xvfb",
     purpose: "WebKit needs a display",
-    takes: "about 10 seconds",
     source: Source::Package(Package {
         names: &["xvfb"],
         programs: &["Xvfb"],
@@ -291,7 +269,6 @@ pub(crate) const SCREEN: Tool = Tool {
 pub(crate) const CHINESE_FONT: Tool = Tool {
     name: "a font with Chinese characters",
     purpose: "needed for the Chinese version of the page",
-    takes: "about 1 minute",
     source: Source::Font(Package {
         names: &["fonts-noto-cjk"],
         programs: &[],
@@ -302,7 +279,6 @@ pub(crate) const CHINESE_FONT: Tool = Tool {
 pub(crate) const GIT: Tool = Tool {
     name: "git",
     purpose: "used to test installing the npm package from a repository",
-    takes: "about 20 seconds",
     source: Source::Package(Package {
         names: &["git"],
         programs: &["git"],
@@ -313,7 +289,6 @@ pub(crate) const GIT: Tool = Tool {
 pub(crate) const PROTOC: Tool = Tool {
     name: "the protobuf compiler",
     purpose: "needed to build the `raft` crate for the benchmark",
-    takes: "about 20 seconds",
     source: Source::Package(Package {
         names: &["protobuf-compiler"],
         programs: &["protoc"],
@@ -324,7 +299,6 @@ pub(crate) const PROTOC: Tool = Tool {
 pub(crate) const HUGO: Tool = Tool {
     name: "Hugo",
     purpose: "builds a site from the manual's recipe",
-    takes: "about 20 seconds",
     source: Source::Package(Package {
         names: &["hugo"],
         programs: &["hugo"],
@@ -335,7 +309,6 @@ pub(crate) const HUGO: Tool = Tool {
 pub(crate) const PYTHON_VENV: Tool = Tool {
     name: "Python 3 with venv",
     purpose: "runs MkDocs and Sphinx",
-    takes: "about 20 seconds",
     source: Source::Python(Package {
         names: &["python3-venv"],
         programs: &[],
@@ -346,7 +319,6 @@ pub(crate) const PYTHON_VENV: Tool = Tool {
 pub(crate) const RSVG: Tool = Tool {
     name: "rsvg-convert",
     purpose: "must draw a figure's image as Chromium does",
-    takes: "about 20 seconds",
     source: Source::Package(Package {
         names: &["librsvg2-bin"],
         programs: &["rsvg-convert"],

@@ -15,7 +15,7 @@ const UNREADABLE: i32 = 2;
 pub(crate) fn run(flags: &Flags) -> TaskResult {
     let program = format!("target/release/raft-trace{}", std::env::consts::EXE_SUFFIX);
     if !process::root().join(program).is_file() {
-        say::note("building the trace reader: less than a minute the first time");
+        say::note("building the trace reader");
     }
     let file = flags.get_one::<PathBuf>("file").expect("clap requires it");
     let status = command(file).status();

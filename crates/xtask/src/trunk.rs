@@ -33,7 +33,7 @@ pub(crate) fn finish(_: &Flags) -> TaskResult {
 pub(crate) fn test(_: &Flags) -> TaskResult {
     tools::require(&[tools::FOR_PAGE, tools::FOR_CHROMIUM].concat())?;
     tools::require(&[&tools::TRUNK, &tools::WASM_BINDGEN])?;
-    say::step("building the page with Trunk: up to 5 minutes");
+    say::step("building the page with Trunk");
     // Trunk passes `--offline` on to cargo.
     process::run(process::cargo("fetch --locked --quiet"))?;
     let page = process::root().join("target/trunk");
@@ -51,7 +51,7 @@ pub(crate) fn test(_: &Flags) -> TaskResult {
     // Trunk rejects NO_COLOR=1.
     trunk.env("PATH", tools::path()).env_remove("NO_COLOR");
     process::run(trunk.envs(Profile::Optimized.environment()))?;
-    let mut journey = browser::command("test", "less than a minute")?;
+    let mut journey = browser::command("test")?;
     process::run(
         journey
             .env("PLAYGROUND_DIST", page)

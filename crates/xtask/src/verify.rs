@@ -10,10 +10,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     let (flag, duration) = if flags.get_flag("large") {
         (" --large", "hours")
     } else {
-        ("", "a few minutes")
+        ("", "minutes")
     };
-    say::step(&format!(
-        "model checking the core: about 2 minutes to build, and {duration} to run on two cores"
-    ));
+    say::step(&format!("model checking the core, which takes {duration}"));
     process::run(process::cargo(&format!("{EVIDENCE} verify{flag}")))
 }

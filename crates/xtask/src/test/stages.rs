@@ -140,7 +140,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("journeys", Suite::Journeys, |setup| {
-            test_in_chromium(&["journeys/", "--grep=@quick"], "about 2 minutes", setup)
+            test_in_chromium(&["journeys/", "--grep=@quick"], setup)
         })
     },
     Stage {
@@ -148,7 +148,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("other screens", Suite::OtherScreens, |setup| {
-            test_in_chromium(&["journeys/", "--grep-invert=@quick"], "about 2 minutes", setup)
+            test_in_chromium(&["journeys/", "--grep-invert=@quick"], setup)
         })
     },
     Stage {
@@ -156,7 +156,7 @@ pub(super) const STAGES: &[Stage] = &[
         after: Some(PAGE_BUILD),
         // Checks that the browser benchmark still gets the load that it asks for. It times nothing.
         ..Stage::new("benchmark load", Suite::Browser, |setup| {
-            process::run(e2e_script("bench", "a few seconds", setup)?.args(["--", "load"]))
+            process::run(e2e_script("bench", setup)?.args(["--", "load"]))
         })
     },
     Stage {
@@ -164,22 +164,16 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("Chromium tests", Suite::Browser, |setup| {
-            test_in_chromium(&["--grep-invert=journeys"], "about 8 minutes", setup)
+            test_in_chromium(&["--grep-invert=journeys"], setup)
         })
     },
     Stage {
         needs: &[&[&tools::BROWSER_TESTS, &tools::FIREFOX]],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
-        sample: Some(|setup| {
-            run_playwright(
-                "firefox",
-                e2e_script("test", "less than a minute", setup)?,
-                FIREFOX_SAMPLE,
-            )
-        }),
+        sample: Some(|setup| run_playwright("firefox", e2e_script("test", setup)?, FIREFOX_SAMPLE)),
         ..Stage::new("Firefox tests", Suite::Browser, |setup| {
-            run_playwright("firefox", e2e_script("test", "about 2 minutes", setup)?, &[])
+            run_playwright("firefox", e2e_script("test", setup)?, &[])
         })
     },
     Stage {
@@ -188,7 +182,7 @@ pub(super) const STAGES: &[Stage] = &[
         after: Some(PAGE_BUILD),
         ..Stage::new("npm package", Suite::Browser, |setup| {
             package::make(&setup.page.page_folder(), None)?;
-            process::run(e2e_script("package", "less than a minute", setup)?)
+            process::run(e2e_script("package", setup)?)
         })
     },
     Stage {
@@ -197,7 +191,7 @@ pub(super) const STAGES: &[Stage] = &[
         after: Some(PAGE_BUILD),
         ..Stage::new("site", Suite::Compressed, |setup| {
             site::make(None)?;
-            process::run(e2e_script("site", "less than a minute", setup)?)
+            process::run(e2e_script("site", setup)?)
         })
     },
     // The WebKit driver is only available on Linux.
@@ -205,15 +199,15 @@ pub(super) const STAGES: &[Stage] = &[
     Stage {
         needs: &[&[&tools::WEBKIT, &tools::SCREEN]],
         after: Some(PAGE_BUILD),
-        sample: Some(|setup| process::run(e2e_script("webkit:sample", "about 10 seconds", setup)?)),
+        sample: Some(|setup| process::run(e2e_script("webkit:sample", setup)?)),
         ..Stage::new("WebKit test", Suite::Browser, |setup| {
-            process::run(e2e_script("webkit", "about 1 minute", setup)?)
+            process::run(e2e_script("webkit", setup)?)
         })
     },
 ];
 
 fn build_without_std() -> TaskResult {
-    say::step("building raft-core without the standard library: about 10 seconds");
+    say::step("building raft-core without the standard library");
     let build = "build --locked -p raft-core --target thumbv7em-none-eabihf";
     process::run(process::cargo(build))?;
     process::run(process::cargo(&format!("{build} --features serde")))
@@ -222,7 +216,7 @@ fn build_without_std() -> TaskResult {
 /// Packs `raft-core` as for publishing. Outside the workspace, it runs the tests that depend on files or features; the
 /// others have run already.
 fn test_packaged_core() -> TaskResult {
-    say::step("packing raft-core and testing the package: about 1 minute");
+    say::step("packing raft-core and testing the package");
     let target = process::root().join("target");
     let mut package = process::cargo("package --quiet --locked --allow-dirty -p raft-core");
     process::run(package.env("CARGO_TARGET_DIR", &target))?;
@@ -235,8 +229,8 @@ fn test_packaged_core() -> TaskResult {
 }
 
 /// Runs the tests that `filters`, which are arguments of Playwright, select.
-fn test_in_chromium(filters: &[&str], duration: &str, setup: &Setup) -> TaskResult {
-    let mut script = e2e_script("test", duration, setup)?;
+fn test_in_chromium(filters: &[&str], setup: &Setup) -> TaskResult {
+    let mut script = e2e_script("test", setup)?;
     script.env("PLAYGROUND_THROTTLE", setup.throttle.to_string());
     let repeat = format!("--repeat-each={}", setup.repeat);
     run_playwright("chromium", script, &[&[repeat.as_str()], filters].concat())
@@ -259,10 +253,10 @@ fn run_playwright(browser: &str, mut script: Command, arguments: &[&str]) -> Tas
     Err(reason)
 }
 
-/// The command for a script of `e2e/package.json`. `duration` tells the user how long it will take.
+/// The command for a script of `e2e/package.json`.
 ///
 /// `PLAYGROUND_MISSING` makes the script skip the tests whose tools are missing; see `e2e/machine.mjs`.
-fn e2e_script(name: &str, duration: &str, setup: &Setup) -> Result<Command, String> {
+fn e2e_script(name: &str, setup: &Setup) -> Result<Command, String> {
     let names = [
         (&tools::CHROMIUM, "Chromium"),
         (&tools::FIREFOX, "Firefox"),
@@ -271,7 +265,7 @@ fn e2e_script(name: &str, duration: &str, setup: &Setup) -> Result<Command, Stri
     ];
     let lacking = names.iter().filter(|(tool, _)| tool.find_in(setup.missing).is_some());
     let lacking: Vec<&str> = lacking.map(|&(_, name)| name).collect();
-    let mut script = browser::command(name, duration)?;
+    let mut script = browser::command(name)?;
     script.env("PLAYGROUND_DIST", setup.page.page_folder());
     script.env("PLAYGROUND_MISSING", lacking.join(","));
     Ok(script)

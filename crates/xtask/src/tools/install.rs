@@ -100,7 +100,7 @@ impl Tool {
 
     fn install(&self) -> TaskResult {
         let announced = |install: &dyn Fn() -> TaskResult| {
-            say::step(&format!("installing {}: {} ({})", self.name, self.purpose, self.takes));
+            say::step(&format!("installing {}: {}", self.name, self.purpose));
             install()
         };
         match &self.source {
