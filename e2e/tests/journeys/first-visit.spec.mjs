@@ -4,11 +4,11 @@
 
 import { ANY, anyOf, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
-import { journeys, Visitor } from "./journey.mjs";
+import { journey, Visitor } from "./journey.mjs";
 
-const journey = journeys({ quickOn: "desktop" });
+journey("a first visit, through the first steps and the tour", visit, { quickOn: ["desktop", "phone"] });
 
-journey("a first visit, through the first steps and the tour", async ({ page, stop, watch }) => {
+async function visit({ page, stop, watch }) {
   const visitor = await Visitor.arrive(page);
   await expect(page).toHaveTitle(t("controls.title"));
   await expect.poll(() => page.workers().length, "a worker draws").toBe(1);
@@ -22,7 +22,7 @@ journey("a first visit, through the first steps and the tour", async ({ page, st
   await takeTour(visitor, stop);
   // `watch` fails the test on any cross-origin request. This confirms that it saw the requests.
   expect(watch.requests.some((address) => address.endsWith(".wasm"))).toBe(true);
-});
+}
 
 async function takeFirstSteps(visitor, stop) {
   const guide = visitor.host.locator(".first-steps");

@@ -10,25 +10,21 @@ const SCREENS = {
   phone: { viewport: { width: 390, height: 844 }, hasTouch: true },
 };
 
-/** Returns the function that declares a file's journeys. `cargo xtask test --quick` runs them only on `quickOn`. */
-export function journeys({ quickOn }) {
-  if (!(quickOn in SCREENS)) throw new Error(`there is no screen named ${quickOn}`);
-  return (title, walk) => declareJourney(title, quickOn, walk);
-}
-
 /**
  * Declares a journey for each screen. `walk` is the test's body. It gets `page`, `context`, `watch`, `isPhone` and:
  *
  * - `stop(name, where)`: a named checkpoint, which asserts that every control on the page `where` is usable.
  * - `stranger()`: opens a page in a fresh browser context, like somebody who has been sent a link.
+ *
+ * `cargo xtask test --quick` runs it only on the screens in `quickOn`.
  */
-function declareJourney(title, quickOn, walk) {
+export function journey(title, walk, { quickOn = [] } = {}) {
   for (const [screen, options] of Object.entries(SCREENS)) {
     const test = isolated.extend({
       ...options,
       permissions: [["clipboard-read", "clipboard-write"], { option: true }],
     });
-    const tag = screen === quickOn ? " @quick" : "";
+    const tag = quickOn.includes(screen) ? " @quick" : "";
 
     test(`${title}, on a ${screen}${tag}`, async ({ page, context, browser, watch }, info) => {
       test.slow();

@@ -5,9 +5,7 @@
 
 import { ANY, anyOf, inOrder, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
-import { journeys, Visitor } from "./journey.mjs";
-
-const journey = journeys({ quickOn: "desktop" });
+import { journey, Visitor } from "./journey.mjs";
 
 // This scenario is long enough that the browser deflates it with dynamic Huffman codes when it makes the link.
 const SCENARIO = `title: One slow disk

@@ -4,9 +4,7 @@
 
 import { ANY, inOrder, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
-import { journeys, Visitor } from "./journey.mjs";
-
-const journey = journeys({ quickOn: "desktop" });
+import { journey, Visitor } from "./journey.mjs";
 
 /** A row of the failure table, which lists outages and whether the cluster survives each. */
 const row = (visitor, name) => visitor.host.locator(".failures tbody tr", { hasText: name }).first();

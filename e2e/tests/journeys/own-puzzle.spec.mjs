@@ -8,9 +8,7 @@ import { deflateRawSync, inflateRawSync } from "node:zlib";
 
 import { ANY, anyOf, inOrder, startingWith, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
-import { journeys, Visitor } from "./journey.mjs";
-
-const journey = journeys({ quickOn: "desktop" });
+import { journey, Visitor } from "./journey.mjs";
 
 // The teacher pastes this part and types the rest. It is long enough that the browser deflates it with dynamic Huffman
 // codes when it makes the link.

@@ -4,9 +4,7 @@
 
 import { ANY, anyOf, inOrder, startingWith, t } from "../../texts.mjs";
 import { expect } from "../playground.mjs";
-import { journeys, Visitor } from "./journey.mjs";
-
-const journey = journeys({ quickOn: "phone" });
+import { journey, Visitor } from "./journey.mjs";
 
 journey("three puzzles in a row", async ({ page, stop, stranger }) => {
   const student = await Visitor.arrive(page);

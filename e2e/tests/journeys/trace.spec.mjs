@@ -7,9 +7,7 @@ import { writeFile } from "node:fs/promises";
 import { ANY, inOrder, t } from "../../texts.mjs";
 import { expect, isolated } from "../playground.mjs";
 import { VOTES_TWICE } from "../traces.mjs";
-import { journeys, Visitor } from "./journey.mjs";
-
-const journey = journeys({ quickOn: "phone" });
+import { journey, Visitor } from "./journey.mjs";
 
 // The link between S1 and S2 is cut. S3 votes for S1, forgets its vote in a restart, and votes for S2 in the same term.
 const TRACE = `{"t":0.1,"server":"S1","cut":["S2"]}\n{"t":0.1,"server":"S2","cut":["S1"]}\n${VOTES_TWICE}`;

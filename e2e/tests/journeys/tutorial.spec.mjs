@@ -15,10 +15,8 @@ import { test } from "@playwright/test";
 
 import { startingWith, t, zh } from "../../texts.mjs";
 import { expect, needsChineseFont, Playground } from "../playground.mjs";
-import { journeys } from "./journey.mjs";
+import { journey } from "./journey.mjs";
 import { FIGURES } from "./tutorial-figures.mjs";
-
-const journey = journeys({ quickOn: "phone" });
 
 const LANGUAGES = {
   en: {

@@ -35,30 +35,30 @@ const QUICK: &[Suite] = &[Suite::PageCrates, Suite::PageBuild, Suite::Journeys];
 ///
 /// `--native` and `--browser` together mean the same as neither.
 fn chosen_suites(flags: &Flags) -> &'static [Suite] {
-    use Suite::{Browser, Compressed, Journeys, Native, OtherScreens, PageBuild, PageCrates};
+    use Suite::{Browser, Compressed, Journeys, Native, OtherJourneys, PageBuild, PageCrates};
 
     if flags.get_flag("quick") {
         return QUICK;
     }
     if flags.get_flag("journeys") {
-        return &[PageBuild, Journeys, OtherScreens];
+        return &[PageBuild, Journeys, OtherJourneys];
     }
     if flags.get_flag("rest") {
-        return &[Native, PageBuild, Compressed, OtherScreens, Browser];
+        return &[Native, PageBuild, Compressed, OtherJourneys, Browser];
     }
     if flags.get_flag("ci") {
-        return &[Native, PageBuild, OtherScreens, Browser];
+        return &[Native, PageBuild, OtherJourneys, Browser];
     }
     match (flags.get_flag("native"), flags.get_flag("browser")) {
         (true, false) => &[PageCrates, Native],
-        (false, true) => &[PageBuild, Compressed, Journeys, OtherScreens, Browser],
+        (false, true) => &[PageBuild, Compressed, Journeys, OtherJourneys, Browser],
         _ => &[
             PageCrates,
             Native,
             PageBuild,
             Compressed,
             Journeys,
-            OtherScreens,
+            OtherJourneys,
             Browser,
         ],
     }
@@ -127,9 +127,9 @@ mod tests {
     }
 
     #[test]
-    fn the_journeys_run_on_both_screens() {
+    fn the_journeys_option_runs_them_all() {
         let stages = stages_of(&["test --journeys --throttle 4"]);
-        assert_eq!(stages, ["journeys", "other screens"]);
+        assert_eq!(stages, ["journeys", "other journeys"]);
     }
 
     #[test]

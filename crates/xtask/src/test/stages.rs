@@ -67,10 +67,9 @@ pub(super) enum Suite {
     PageBuild,
     /// The stages that compress the page, which is slow and says nothing unless the page is optimized.
     Compressed,
-    /// Each journey (a browser test that follows a user through a whole task), on either a desktop or a phone.
+    /// The main journeys. A journey is a browser test that follows a user through a whole task.
     Journeys,
-    /// Each journey on its other screen.
-    OtherScreens,
+    OtherJourneys,
     /// The other tests of the page.
     Browser,
 }
@@ -147,7 +146,7 @@ pub(super) const STAGES: &[Stage] = &[
         needs: &[tools::FOR_CHROMIUM],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
-        ..Stage::new("other screens", Suite::OtherScreens, |setup| {
+        ..Stage::new("other journeys", Suite::OtherJourneys, |setup| {
             test_in_chromium(&["journeys/", "--grep-invert=@quick"], setup)
         })
     },
