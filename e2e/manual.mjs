@@ -23,9 +23,21 @@ export function snippetsOf(heading, count) {
 }
 
 const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8");
+const lastInReadme = (language) =>
+  readme
+    .split("```" + language)
+    .at(-1)
+    .split("```")[0]
+    .trim();
 
-/** The lines that embed the playground in a page beside `dist/`. */
-export const readmeHtml = /```html(.*?)```/s.exec(readme)[1];
+/** The README's way from a clone to a live figure. The commands are without their comments. */
+export const readmeFigure = {
+  script: lastInReadme("text"),
+  html: lastInReadme("html"),
+  commands: lastInReadme("sh")
+    .split("\n")
+    .map((line) => line.split("#")[0].trim()),
+};
 
 export const LEADING_RECIPE = "Put a figure in your documentation";
 export const INSTALLATION = "Install the npm package";

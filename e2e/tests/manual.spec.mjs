@@ -1,11 +1,9 @@
 // The manual's screenshots, which `cargo xtask screenshots` remakes. Pixels depend on the installed fonts, so a
-// screenshot counts as stale when the labels that were saved beside it differ from the page's. The README's HTML
-// is also run here.
+// screenshot counts as stale when the labels that were saved beside it differ from the page's.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-import { readmeHtml } from "../manual.mjs";
 import { t, zh } from "../texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 
@@ -100,16 +98,4 @@ isolated("the manual shows the current failure table", async ({ page }) => {
   const host = await open(page, "?zones=east:2+west:2+cloud:1@2,30,30&election-timeout=500&failure-table", 1060);
   const table = host.locator(".failures");
   await expectCurrent("failure-table", table, ".summary, button:not(tr *), tr");
-});
-
-isolated("the README's HTML embeds a running cluster that a click crashes", async ({ page }) => {
-  const body = `<!doctype html><link rel="icon" href="data:,">${readmeHtml}`;
-  await page.route("**/readme.html", (route) => route.fulfill({ contentType: "text/html", body }));
-  // The tests' server has `dist/` as its root.
-  await page.route("**/dist/**", (route) => route.continue({ url: route.request().url().replace("/dist/", "/") }));
-  const playground = await Playground.open(page, "readme.html");
-  await playground.hurry();
-  const leader = await playground.leader();
-  await playground.shape(leader).click();
-  await expect.poll(() => playground.call("holds", `S${leader} is down`)).toBe(true);
 });
