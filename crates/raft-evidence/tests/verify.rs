@@ -115,10 +115,10 @@ fn counterexamples_use_the_pages_wording() {
     let expected = "\
 A timer on S1 expired
 A timer on S2 expired
-S1 asks S3 for its vote in term 1; S1’s log is empty
+S1 asks S3 for its vote in term 1; S1 reports the log on its disk, which is empty
 S3 votes for S1 in term 1
 S3 crashed and restarted; pending writes: 0 saved, 0 lost
-S2 asks S3 for its vote in term 1; S2’s log is empty
+S2 asks S3 for its vote in term 1; S2 reports the log on its disk, which is empty
 S3 votes for S2 in term 1
 Election Safety is violated: leaders were S1 in term 1, S2 in term 1";
     let events: Vec<&str> = steps.iter().filter_map(|step| step.lines().next()).collect();
