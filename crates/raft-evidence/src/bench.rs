@@ -16,7 +16,9 @@ const SECOND_US: u64 = 1_000_000;
 /// How many seconds the measurements of speed and memory simulate. The example `turn` must use the same number.
 const SIMULATED_SECONDS: u64 = 1_000;
 /// How often a speed is measured, each time with another seed. The median counts.
-const TIMINGS: u64 = 7;
+const TIMINGS: u64 = 41;
+/// Keeps the machine's state at the start, which follows a long compilation, out of the figures.
+const WARM_UP: Duration = Duration::from_secs(3);
 const WASM_ROUNDS: usize = 15;
 
 /// The cluster of all measurements: five servers, one client, ten writes per second.
@@ -76,11 +78,8 @@ impl std::fmt::Display for Measurement {
 pub fn run(wasm: Option<&Path>) -> Result<Vec<Measurement>, String> {
     // Memory is measured first, because later the process would reuse freed memory.
     let memory = measure_history_memory();
-    let mut rows = vec![
-        measure_random_numbers(),
-        measure_unchecked_simulation(),
-        measure_checked_simulation(),
-    ];
+    let mut rows = Vec::from(measure_simulation());
+    rows.push(measure_random_numbers());
     if let Some(wasm) = wasm {
         rows.extend(measure_wasm(wasm)?);
     }
@@ -89,9 +88,7 @@ pub fn run(wasm: Option<&Path>) -> Result<Vec<Measurement>, String> {
     Ok(rows)
 }
 
-/// The median of several timings.
-fn median_seconds(time: impl FnMut(u64) -> Duration) -> f64 {
-    let mut times: Vec<Duration> = (0..TIMINGS).map(time).collect();
+fn median_seconds(mut times: Vec<Duration>) -> f64 {
     times.sort_unstable();
     times[times.len() / 2].as_secs_f64()
 }
@@ -127,7 +124,7 @@ fn thread_cpu_time() -> Option<Duration> {
 
 fn measure_random_numbers() -> Measurement {
     const DRAWS: i32 = 20_000_000;
-    let seconds = median_seconds(|seed| {
+    let times = (0..TIMINGS).map(|seed| {
         let mut random = Random::new(seed);
         let start = Stopwatch::start();
         for _ in 0..DRAWS {
@@ -137,7 +134,7 @@ fn measure_random_numbers() -> Measurement {
     });
     Measurement {
         name: "the node's random number generator",
-        figure: f64::from(DRAWS) / 1e6 / seconds,
+        figure: f64::from(DRAWS) / 1e6 / median_seconds(times.collect()),
         budget: Budget::Yardstick,
         unit: "million per second",
     }
@@ -150,24 +147,29 @@ fn time_simulation(mut world: World) -> Duration {
     start.elapsed()
 }
 
-fn measure_unchecked_simulation() -> Measurement {
-    let seconds = median_seconds(|seed| time_simulation(World::without_properties(measured_cluster(), seed)));
-    Measurement {
-        name: "simulation, 5 servers, 10 writes per second",
-        figure: SIMULATED_SECONDS as f64 / seconds,
-        budget: Budget::AtLeast(6_000.0),
-        unit: "simulated seconds per second",
+/// Rounds with and without the checks alternate, so that a slow spell of the machine affects both alike.
+fn measure_simulation() -> [Measurement; 2] {
+    let round = |seed| {
+        let unchecked = time_simulation(World::without_properties(measured_cluster(), seed));
+        let checked = time_simulation(World::new(measured_cluster(), seed));
+        (unchecked, checked)
+    };
+    let start = Clock::now();
+    while start.elapsed() < WARM_UP {
+        round(0);
     }
-}
+    let (unchecked, checked) = (0..TIMINGS).map(round).unzip();
 
-fn measure_checked_simulation() -> Measurement {
-    let seconds = median_seconds(|seed| time_simulation(World::new(measured_cluster(), seed)));
-    Measurement {
-        name: "the same with all properties checked",
-        figure: SIMULATED_SECONDS as f64 / seconds,
-        budget: Budget::AtLeast(3_000.0),
+    let speed = |name, times, least| Measurement {
+        name,
+        figure: SIMULATED_SECONDS as f64 / median_seconds(times),
+        budget: Budget::AtLeast(least),
         unit: "simulated seconds per second",
-    }
+    };
+    [
+        speed("simulation, 5 servers, 10 writes per second", unchecked, 6_000.0),
+        speed("the same with all properties checked", checked, 3_000.0),
+    ]
 }
 
 /// The processor time of the same simulation as WebAssembly in Node, in seconds.
