@@ -259,6 +259,7 @@ impl What {
         match self {
             Without(..) | SecondLeader { .. } | WinsWithout | CommitsPastLeader | Violates(_) => Weight::Essential,
             Answers(Answer::Stale | Answer::Wrong) | FailsToWrite | Resigns | CommitsLostCopy => Weight::Essential,
+            Answers(Answer::Late) => Weight::Stage,
             // These often only set the stage.
             LinkTakes(_) | Sets(_) | GetsSettings(_) => Weight::TurningPoint,
             action if action.is_action() => Weight::Essential,
