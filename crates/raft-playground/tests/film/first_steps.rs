@@ -229,6 +229,21 @@ fn a_reload_keeps_the_line_the_conclusion_and_the_instruction() {
 }
 
 #[test]
+fn a_reload_under_another_tab_keeps_the_pause_before_the_retry() {
+    let session = &mut visit(0);
+    check(session, SPLIT, "two leaders");
+    check(session, SPLIT, "is stuck");
+    session.update(SPLIT);
+    session.show_first_steps(false);
+
+    let (mut reloaded, _) = Session::with_code(&session.code()).unwrap();
+    reloaded.restore_instruction(&session.save_instruction());
+    watch_after(&mut reloaded, Action::Play);
+    reloaded.show_first_steps(true);
+    assert!(conclusion(&mut reloaded).contains("was overwritten"));
+}
+
+#[test]
 fn a_missing_or_damaged_instruction_is_ignored() {
     for text in ["", "x", "- - 1", "- - 0 0 9 9 1 1 - commit", "- - 0 0 0 0 0 0 - dance"] {
         let mut session = visit(0);
