@@ -7,7 +7,7 @@ import playwright from "eslint-plugin-playwright";
 import globals from "globals";
 
 export default defineConfig([
-  globalIgnores(["dist/", "target/", "**/target/", "e2e/results/", "e2e/screenshots/"]),
+  globalIgnores(["dist/", "site/", "target/", "**/target/", "e2e/results/", "e2e/screenshots/"]),
   {
     extends: [js.configs.recommended],
     linterOptions: { reportUnusedDisableDirectives: "error" },

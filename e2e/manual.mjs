@@ -30,13 +30,13 @@ const lastInReadme = (language) =>
     .split("```")[0]
     .trim();
 
-/** The README's way from a clone to a live figure. The commands are without their comments. */
+/** The README's steps from a clone to a live figure. */
 export const readmeFigure = {
   script: lastInReadme("text"),
   html: lastInReadme("html"),
   commands: lastInReadme("sh")
     .split("\n")
-    .map((line) => line.split("#")[0].trim()),
+    .map((line) => line.trim()),
 };
 
 export const LEADING_RECIPE = "Put a figure in your documentation";
