@@ -46,7 +46,7 @@ pub(crate) const TARGETS: &[FuzzTarget] = &[
         description: "the recording code",
         folder: "crates/raft-sim/fuzz",
         binary: "any_code",
-        stable_test_args: "-p raft-sim --test any_code",
+        stable_test_args: "-p raft-sim --test any_code -- --include-ignored",
         // Inputs can be as long as the longest recordings. The memory limit includes the fuzzer's own needs.
         fuzzer_flags: &["-max_len=70000", "-rss_limit_mb=256"],
     },

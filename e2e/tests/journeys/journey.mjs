@@ -19,6 +19,8 @@ const SCREENS = {
  * `cargo xtask test --quick` runs it only on the screens in `quickOn`.
  */
 export function journey(title, walk, { quickOn = [] } = {}) {
+  const unknown = quickOn.find((screen) => !(screen in SCREENS));
+  if (unknown) throw new Error(`there is no screen named ${unknown}`);
   for (const [screen, options] of Object.entries(SCREENS)) {
     const test = isolated.extend({
       ...options,

@@ -1,4 +1,5 @@
-//! Random faults, as a visitor watches them. With `--nocapture`, the tests print their pace and what they find.
+//! Random faults, as a visitor watches them. With `--include-ignored --nocapture`, the tests print their pace and what
+//! they find.
 
 use raft_playground::model::Selection;
 use raft_playground::session::{Action, Session};

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::native::PAGE_CRATES;
 use crate::process;
 
 /// A text file of the repository.
@@ -29,6 +30,7 @@ pub(super) fn problems() -> Result<Vec<String>, String> {
         if path.extension().is_some_and(|extension| extension == "rs") {
             problems.extend(missing_description(path, &file.text));
             problems.extend(long_lines(path, &file.text));
+            problems.extend(stray_slow_test(path, &file.text));
             problems.extend(unlisted_test(&file.path, &files));
         }
     }
@@ -51,6 +53,16 @@ fn long_lines(path: &Path, text: &str) -> Vec<String> {
         .filter(|(_, line)| line.chars().count() > COLUMNS_MAX)
         .map(|(number, _)| format!("{}:{number}: is longer than {COLUMNS_MAX} columns", path.display()))
         .collect()
+}
+
+/// Only the page's crates have a stage for their slow tests.
+fn stray_slow_test(path: &Path, text: &str) -> Option<String> {
+    let is_in_page_crate = PAGE_CRATES
+        .iter()
+        .any(|name| path.starts_with(Path::new("crates").join(name)));
+    let has_slow_test = text.lines().any(|line| line.trim() == r#"#[ignore = "slow"]"#);
+    (has_slow_test && !is_in_page_crate)
+        .then(|| format!("{}: a test that is marked slow never runs here", path.display()))
 }
 
 /// A crate's integration tests are the modules of its `tests/main.rs`. A file that is not listed there would never run.
@@ -110,6 +122,13 @@ fn walk(folder: &Path, files: &mut Vec<TextFile>) -> std::io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn only_the_page_crates_may_mark_a_test_slow() {
+        let problem = |path| stray_slow_test(Path::new(path), "    #[ignore = \"slow\"]\r\n");
+        assert!(problem("crates/raft-sim/tests/world.rs").is_none());
+        assert!(problem("crates/raft-trace/tests/run.rs").is_some());
+    }
 
     #[test]
     fn rust_files_start_with_a_description() {
