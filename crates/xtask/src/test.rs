@@ -4,6 +4,7 @@
 
 mod crates;
 mod plan;
+mod playwright;
 mod report;
 mod stages;
 

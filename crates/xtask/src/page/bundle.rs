@@ -30,7 +30,7 @@ pub(crate) fn finish(profile: Profile, environment: &[Variable], page: &Path) ->
 }
 
 /// The current commit's short hash, or an empty string outside a repository.
-fn commit() -> String {
+pub(crate) fn commit() -> String {
     let mut git = process::program("git");
     // In a container the repository often belongs to another user.
     git.args(["-c", "safe.directory=*", "rev-parse", "--short", "HEAD"]);

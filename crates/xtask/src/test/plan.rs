@@ -147,7 +147,7 @@ mod tests {
             ci.contains("size budgets") && ci.contains("sample of: Python tests"),
             "{ci}"
         );
-        assert!(!ci.contains("Chromium tests") && !ci.contains("journeys"), "{ci}");
+        assert!(!ci.contains("slow tests") && !ci.contains("journeys"), "{ci}");
         assert_eq!(note("test"), "");
     }
 }

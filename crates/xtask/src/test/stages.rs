@@ -5,7 +5,7 @@
 
 use std::process::Command;
 
-use super::crates;
+use super::{crates, playwright};
 use crate::page::profile::Profile;
 use crate::process::{self, TaskResult};
 use crate::toolchains::{GO, GO_FOR_LABS, JAVA, PYTHON, Toolchain};
@@ -90,12 +90,13 @@ const LAB_SAMPLE: &[&str] = &[
     "run::lab::our_sources_pass_the_linters_in_a_lab",
 ];
 const FIREFOX_SAMPLE: &[&str] = &["cluster.spec", "page.spec", "same-bits.spec"];
+const WITHOUT_JOURNEYS: &str = "--grep-invert=journeys";
 
 pub(super) const STAGES: &[Stage] = &[
     Stage::new("page crates", Suite::PageCrates, |_| crates::test_page_crates()),
     Stage::new("slow tests", Suite::Native, |setup| crates::test_slow(setup.is_brief)),
     Stage::new("doc tests", Suite::Native, |_| crates::test_docs()),
-    Stage::new("example programs", Suite::Native, |_| crates::build_examples()),
+    Stage::new("examples", Suite::Native, |_| crates::build_examples()),
     Stage::new("other crates", Suite::Native, |setup| {
         crates::test_other_crates(setup.is_brief)
     }),
@@ -139,7 +140,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("journeys", Suite::Journeys, |setup| {
-            test_in_chromium(&["journeys/", "--grep=@quick"], setup)
+            test_in_chromium(&["journeys/", "--fully-parallel", "--grep=@quick"], setup)
         })
     },
     Stage {
@@ -147,7 +148,7 @@ pub(super) const STAGES: &[Stage] = &[
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
         ..Stage::new("other journeys", Suite::OtherJourneys, |setup| {
-            test_in_chromium(&["journeys/", "--grep-invert=@quick"], setup)
+            test_in_chromium(&["journeys/", "--fully-parallel", "--grep-invert=@quick"], setup)
         })
     },
     Stage {
@@ -162,17 +163,18 @@ pub(super) const STAGES: &[Stage] = &[
         needs: &[tools::FOR_CHROMIUM],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
+        sample: Some(|setup| test_in_chromium(&[&playwright::sample(WITHOUT_JOURNEYS)?], setup)),
         ..Stage::new("Chromium tests", Suite::Browser, |setup| {
-            test_in_chromium(&["--grep-invert=journeys"], setup)
+            test_in_chromium(&[WITHOUT_JOURNEYS], setup)
         })
     },
     Stage {
         needs: &[&[&tools::BROWSER_TESTS, &tools::FIREFOX]],
         some_tests_need: &[&tools::CHINESE_FONT],
         after: Some(PAGE_BUILD),
-        sample: Some(|setup| run_playwright("firefox", e2e_script("test", setup)?, FIREFOX_SAMPLE)),
+        sample: Some(|setup| playwright::run("firefox", e2e_script("test", setup)?, FIREFOX_SAMPLE)),
         ..Stage::new("Firefox tests", Suite::Browser, |setup| {
-            run_playwright("firefox", e2e_script("test", setup)?, &[])
+            playwright::run("firefox", e2e_script("test", setup)?, &[])
         })
     },
     Stage {
@@ -232,24 +234,7 @@ fn test_in_chromium(filters: &[&str], setup: &Setup) -> TaskResult {
     let mut script = e2e_script("test", setup)?;
     script.env("PLAYGROUND_THROTTLE", setup.throttle.to_string());
     let repeat = format!("--repeat-each={}", setup.repeat);
-    run_playwright("chromium", script, &[&[repeat.as_str()], filters].concat())
-}
-
-/// Runs the Playwright tests in one browser. The error lists the failed tests, so that they appear in the summary.
-fn run_playwright(browser: &str, mut script: Command, arguments: &[&str]) -> TaskResult {
-    // The run lists its failed tests in this file. Remove the previous run's list.
-    let failures_file = process::root().join("e2e/results/failed.txt");
-    let _ = std::fs::remove_file(&failures_file);
-
-    script.args(["--", &format!("--project={browser}")]).args(arguments);
-    let Err(mut reason) = process::run(&mut script) else {
-        return Ok(());
-    };
-    for test in std::fs::read_to_string(failures_file).unwrap_or_default().lines() {
-        reason.push('\n');
-        reason.push_str(test);
-    }
-    Err(reason)
+    playwright::run("chromium", script, &[&[repeat.as_str()], filters].concat())
 }
 
 /// The command for a script of `e2e/package.json`.
