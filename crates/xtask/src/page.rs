@@ -54,20 +54,31 @@ pub(crate) fn build_with(profile: Profile) -> Result<Files, String> {
     let _lock = profile.lock()?;
     let environment = profile.environment();
 
-    let (compiled, helpers) = thread::scope(|scope| {
-        let helpers = scope.spawn(|| {
-            let helpers = Helpers::build()?;
-            assets::write(profile, &helpers).map(|()| helpers)
-        });
-        let compiled = program::compile(profile);
-        (compiled, helpers.join().expect("the helpers' build does not panic"))
-    });
+    let write_assets = || {
+        let helpers = Helpers::build()?;
+        assets::write(profile, &helpers).map(|()| helpers)
+    };
+    let (compiled, helpers) = side_by_side(|| program::compile(profile), write_assets)?;
+    let (bound, small_programs) = side_by_side(
+        || program::bind(profile, &compiled, &helpers),
+        || bundle::compile_small_programs(profile, environment.as_slice()),
+    )?;
 
     let staging = profile.folder().join("staging");
-    files::write(&staging, &program::bind(profile, &compiled?, &helpers?)?)?;
+    files::write(&staging, &bound)?;
     files::copy(&process::root().join("index.html"), &staging)?;
-    bundle::finish(profile, environment.as_slice(), &staging)?;
+    bundle::finish(profile, &small_programs, &staging)?;
     let page = files::read(&staging)?;
     files::update(&profile.page_folder(), &page)?;
     Ok(page)
+}
+
+fn side_by_side<A, B: Send>(
+    first: impl FnOnce() -> Result<A, String>,
+    second: impl FnOnce() -> Result<B, String> + Send,
+) -> Result<(A, B), String> {
+    thread::scope(|scope| {
+        let second = scope.spawn(second);
+        Ok((first()?, second.join().expect("a step of the build does not panic")?))
+    })
 }

@@ -26,7 +26,12 @@ pub(crate) fn write_assets(_: &Flags) -> TaskResult {
 pub(crate) fn finish(_: &Flags) -> TaskResult {
     let profile = profile()?;
     let _lock = profile.lock()?;
-    bundle::finish(profile, &[], Path::new(&trunk_variable("TRUNK_STAGING_DIR")?))
+    let small_programs = bundle::compile_small_programs(profile, &[])?;
+    bundle::finish(
+        profile,
+        &small_programs,
+        Path::new(&trunk_variable("TRUNK_STAGING_DIR")?),
+    )
 }
 
 /// `cargo xtask test-trunk` builds the page with Trunk and runs the `first-visit` browser test on it.

@@ -1,6 +1,6 @@
 //! The last step of the page's build. It adds the lazily loaded WebAssembly programs, the scripts and the licenses.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::assets;
 use super::profile::{Profile, Variable};
@@ -11,17 +11,23 @@ use crate::{files, notices};
 /// The packages that the page loads on first use, as programs of their own.
 const SMALL_PROGRAMS: [&str; 2] = ["raft-experiments", "guess-encoding"];
 
-/// Completes a folder that has `index.html` and the main program. The assets must have been written.
-///
 /// `environment` is what the main program was compiled with, so that the small ones can reuse its core and simulator.
-pub(crate) fn finish(profile: Profile, environment: &[Variable], page: &Path) -> TaskResult {
-    for package in SMALL_PROGRAMS {
+pub(crate) fn compile_small_programs(profile: Profile, environment: &[Variable]) -> Result<Vec<PathBuf>, String> {
+    let compile = |package: &str| {
         let options = profile.cargo_options();
         let mut cargo = process::cargo(&format!(
             "rustc --quiet {options} --package {package} --crate-type cdylib"
         ));
         let built = Artifacts::build_with(cargo.envs(environment.iter().cloned()), &["--", "-Cstrip=symbols"])?;
-        files::copy(&built.file(&format!("{}.wasm", package.replace('-', "_")))?, page)?;
+        built.file(&format!("{}.wasm", package.replace('-', "_")))
+    };
+    SMALL_PROGRAMS.into_iter().map(compile).collect()
+}
+
+/// Completes a folder that has `index.html` and the main program. The assets must have been written.
+pub(crate) fn finish(profile: Profile, small_programs: &[PathBuf], page: &Path) -> TaskResult {
+    for program in small_programs {
+        files::copy(program, page)?;
     }
     let mut build = process::program("node");
     build.arg("web/build.mjs").arg(page).arg(assets::folder(profile));
