@@ -4,6 +4,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 
 const file = new URL("results/failed.txt", import.meta.url);
+const LINES_MAX = 6;
 
 export default class Failures {
   lines = [];
@@ -14,7 +15,9 @@ export default class Failures {
     }
     const [, project, , ...title] = test.titlePath();
     const reason = stripVTControlCharacters(result.error?.message ?? result.status);
-    const first = reason.split("\n").filter(Boolean).slice(0, 4).join(" ");
+    // A comparison's counts of differing lines would crowd out the difference itself.
+    const telling = reason.split("\n").filter((line) => line.trim() && !/^[-+] (Expected|Received) +[-+] /.test(line));
+    const first = telling.slice(0, LINES_MAX).join(" ").replace(/\s+/g, " ");
     this.lines.push(`[${project}] ${title.join(" › ")}: ${first}`);
   }
 

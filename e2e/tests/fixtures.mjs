@@ -42,6 +42,8 @@ export const test = isolated.extend({
   sharedPage: [
     async ({ browser }, use) => {
       const context = await browser.newContext({ baseURL: `http://127.0.0.1:${port}/` });
+      // A service worker would outlive the test that has registered it, and take over another test's page.
+      await context.addInitScript(() => delete Navigator.prototype.serviceWorker);
       await use(await context.newPage());
       await context.close();
     },
@@ -87,11 +89,14 @@ class Watch {
 
   /** Watches another page as well. */
   add(page) {
+    // A shared page can still hear of the previous test's requests.
+    const own = new WeakSet();
     page.on("pageerror", (error) => this.#problems.push(`error: ${error.message}`));
     page.on("console", (line) => {
       if (["error", "warning"].includes(line.type())) this.#problems.push(`console: ${line.text()}`);
     });
     page.on("request", (request) => {
+      own.add(request);
       this.requests.push(request.url());
       const { protocol, origin: requestOrigin } = new URL(request.url());
       if (requestOrigin !== this.#origin && !["data:", "blob:"].includes(protocol)) {
@@ -99,10 +104,11 @@ class Watch {
       }
     });
     page.on("response", (response) => {
-      if (response.status() >= 400) this.#problems.push(`${response.status()}: ${response.url()}`);
+      if (own.has(response.request()) && response.status() >= 400)
+        this.#problems.push(`${response.status()}: ${response.url()}`);
     });
     page.on("requestfailed", (request) => {
-      this.#problems.push(`failed: ${request.url()} ${request.failure()?.errorText}`);
+      if (own.has(request)) this.#problems.push(`failed: ${request.url()} ${request.failure()?.errorText}`);
     });
   }
 
