@@ -208,6 +208,7 @@ export class RandomReader {
     }
     await this.host.evaluate((host) => host.play());
     while ((await latestEvents(this))?.length === 0) await this.page.clock.fastForward(250);
+    return waitsOf(this.host);
   }
 
   async #start(addresses) {

@@ -1,4 +1,4 @@
-// Random input stops nothing. Each commit tries a few seeds, and the nightly run many more; see
+// Random input stops nothing. A test run tries a few seeds, and the nightly run many more; see
 // docs/contributing/development.md.
 
 import { writeFile } from "node:fs/promises";
@@ -29,8 +29,9 @@ for (let seed = FROM; seed < FROM + SEEDS; seed++) {
     isolated("every --until settles once while the reader moves by lines", async ({ page, watch }, info) => {
       watch.expects(/Service Worker registration blocked|ERR_ABORTED/);
       const reader = new RandomReader(page, seed, false);
-      await reader.readLines(STEPS).finally(() => writeFile(info.outputPath("steps.txt"), reader.log.join("\n")));
-      expect(reader.log).toHaveLength(STEPS);
+      const saveSteps = () => writeFile(info.outputPath("steps.txt"), reader.log.join("\n"));
+      const waits = await reader.readLines(STEPS).finally(saveSteps);
+      expect(waits.flatMap(({ events }) => events)).not.toEqual([]);
     });
   });
 }
