@@ -202,6 +202,8 @@ pub struct Outline {
     pub awaited: Awaited,
     /// Whether a write gets a line for each stage, even if it is not the first one.
     pub explains_write: bool,
+    /// Whether the way leads to a question without answering an earlier one, so that a verdict could give it away.
+    pub leads_to_question: bool,
 }
 
 /// In one simulation step, a message arrives, the receiver changes, and it sends messages of its own. A condition is

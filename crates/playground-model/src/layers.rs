@@ -73,6 +73,8 @@ pub enum Layer {
     States,
     /// The moment at which a write reaches a disk, in a sequence diagram.
     Disks,
+    /// The results of comparisons, in a log table that cannot draw their messages. Authors cannot name it.
+    Verdicts,
 }
 
 /// A set of layers.
@@ -88,9 +90,9 @@ impl From<Layer> for Layers {
 impl Layers {
     pub const NONE: Layers = Layers(BitFlags::EMPTY);
     /// Everything but the values, which would replace the terms.
-    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values}));
+    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values | Verdicts}));
     pub const DEFAULT: Layers = Layers::all_but(make_bitflags!(Layer::{
-        Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks
+        Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks | Verdicts
     }));
     /// The moment at which a follower applies a write.
     pub const APPLYING: Layers = Layers(make_bitflags!(Layer::{Commits | Effects}));
@@ -247,6 +249,18 @@ impl Layers {
     #[must_use]
     pub fn without_messages(self) -> Layers {
         Layers(self.0 & !Layers::MESSAGES.without_prerequisites())
+    }
+
+    /// What a log table on its own shows of these layers.
+    #[must_use]
+    pub fn in_table(self) -> Layers {
+        let has_requests = self.has(Layer::Elections) && self.has(Layer::Entries) && self.has(Layer::Heartbeats);
+        let layers = self.without_messages();
+        if has_requests {
+            layers.with(Layer::Verdicts)
+        } else {
+            layers
+        }
     }
 
     /// Shows or hides the countdowns. The timers are shown either way.

@@ -181,9 +181,8 @@ impl Scene {
     /// the example is playing toward. They are shown if the same step also answers the previous question.
     pub fn withholds_verdicts(&self) -> bool {
         let leads_to_question = |open: &OpenExample| {
-            let is_question = |nth: usize| open.example.stops.get(nth).is_some_and(|stop| stop.is_question);
-            let answers_previous = open.reached.checked_sub(1).is_some_and(is_question);
-            open.is_running && !open.has_left && is_question(open.reached) && !answers_previous
+            let next = open.example.stops.get(open.reached);
+            open.is_running && !open.has_left && next.is_some_and(|stop| stop.outline.leads_to_question)
         };
         self.current_stop().is_some_and(|stop| stop.is_question) || self.example.as_ref().is_some_and(leads_to_question)
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use playground_text::{Text, ring};
 use raft_core::{Configuration, NodeId};
 
-use super::{Electorate, Tally, VoteMark, VoteState};
+use super::{Comparison, Electorate, Tally, VoteMark, VoteState};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerView {
@@ -14,6 +14,8 @@ pub struct ServerView {
     pub name: Text,
     /// What the author says about the server at this moment.
     pub note: Option<Rc<str>>,
+    /// What the server is seen comparing. Like the note, it is added for the picture.
+    pub comparison: Option<Comparison>,
     pub role: Role,
     pub term: u64,
     /// The leader, as far as this server knows.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Effect, EffectKind, MessageView};
+use super::{Comparison, Effect, EffectKind, MessageView};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Staging {
@@ -10,8 +10,23 @@ pub struct Staging {
     pub messages: Vec<(MessageView, Share)>,
     /// The servers that are about to be timed out, with how much of their remaining time is still drawn.
     pub timers: Vec<(u64, Share)>,
+    /// At most one of them is shown at each receiver.
+    pub comparisons: Vec<(Comparison, Phase)>,
     /// The cluster times at which the film rests, in order.
     pub rests_us: Rc<[u64]>,
+}
+
+/// How far a comparison has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    /// The message is on its way, if it has left yet.
+    Carried,
+    /// The reader has clicked the message, so the result is shown while it is still on its way.
+    Previewed,
+    /// The message has arrived. The entry that it names has come this far toward the receiver's log.
+    Held(Share),
+    /// The receiver has acted. The entries that it has replaced have come this far out of its log.
+    Decided(Share),
 }
 
 /// A number from 0 to 1 that can be compared exactly.
@@ -19,6 +34,8 @@ pub struct Staging {
 pub struct Share(u16);
 
 impl Share {
+    pub const WHOLE: Share = Share(u16::MAX);
+
     pub fn new(share: f64) -> Share {
         Share((share * f64::from(u16::MAX)) as u16)
     }
@@ -30,7 +47,41 @@ impl Share {
 
 impl Staging {
     pub fn is_moving(&self) -> bool {
-        !self.messages.is_empty() || !self.timers.is_empty()
+        !self.messages.is_empty() || !self.timers.is_empty() || self.shown_comparisons().next().is_some()
+    }
+
+    /// What remains for a reader who prefers reduced motion: the comparisons, with everything in its place.
+    #[must_use]
+    pub fn without_motion(self) -> Staging {
+        let settled = |(comparison, phase)| match phase {
+            Phase::Held(_) => (comparison, Phase::Held(Share::WHOLE)),
+            Phase::Decided(_) => (comparison, Phase::Decided(Share::WHOLE)),
+            Phase::Carried | Phase::Previewed => (comparison, phase),
+        };
+        Staging {
+            comparisons: self.comparisons.into_iter().map(settled).collect(),
+            ..Staging::default()
+        }
+    }
+
+    /// The comparisons that are drawn at their receivers.
+    pub fn shown_comparisons(&self) -> impl Iterator<Item = (Comparison, Phase)> {
+        let all = self.comparisons.iter().copied();
+        all.filter(|&(_, phase)| phase != Phase::Carried)
+    }
+
+    pub fn comparison_at(&self, server: u64) -> Option<(Comparison, Phase)> {
+        self.shown_comparisons()
+            .find(|(comparison, _)| comparison.receiver == server)
+    }
+
+    /// The comparison that a message is heading for, while it still has the entry that it names.
+    pub fn carried_by(&self, message: u64) -> Option<Comparison> {
+        let (comparison, phase) = self
+            .comparisons
+            .iter()
+            .find(|(comparison, _)| comparison.message == message)?;
+        matches!(phase, Phase::Carried | Phase::Previewed).then_some(*comparison)
     }
 
     /// The factor for the time that a server's timer has left.

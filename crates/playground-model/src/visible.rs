@@ -32,6 +32,7 @@ impl Layers {
         let is_unchanged = layers.has(Layers::DEFAULT)
             && !layers.has(Layer::Values)
             && scene.notes().is_empty()
+            && scene.staging.comparisons.is_empty()
             && !scene.hides_no_ops()
             && !scene.withholds_verdicts();
         if is_unchanged {
@@ -45,13 +46,18 @@ impl Layers {
         for (message, _) in &mut staging.messages {
             *message = visible_message(message, scene);
         }
+        let is_spoiler = scene.withholds_verdicts() || scene.awaits_guess();
+        staging
+            .comparisons
+            .retain(|(comparison, _)| comparison.is_visible(layers) && !is_spoiler);
+        let visible_server = |server: &ServerView| ServerView {
+            comparison: staging.comparison_at(server.id).map(|(comparison, _)| comparison),
+            ..layers.visible_server(server, scene)
+        };
+        let servers = scene.servers.iter().map(visible_server).collect();
         Rc::new(Scene {
             staging,
-            servers: scene
-                .servers
-                .iter()
-                .map(|server| layers.visible_server(server, scene))
-                .collect(),
+            servers,
             messages: shown(&scene.messages),
             requests: shown(&scene.requests),
             ..(**scene).clone()

@@ -28,7 +28,7 @@ const COLUMN_SHARE_MAX: f64 = 0.45;
 const RECENT_INDEXES: usize = 5;
 
 /// The indexes that the trays show.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Columns {
     /// The index in the first column.
     pub(super) first: u64,
@@ -126,6 +126,30 @@ impl Picture {
             gap,
             spans,
             ..style
+        }
+    }
+
+    /// The columns of one tray that begins at the index `first`, in the style of the `shared` ones.
+    pub(super) fn columns_from(&self, first: u64, tail: &LogTail, shared: &Columns, tray: Rect) -> Columns {
+        let mut left = GAP + BORDER + dots_width_before(first);
+        let mut spans = Vec::new();
+        // The tail's last entry gets no column, unless it is the log's last: it tells that more entries follow.
+        for index in first..=tail.last_index.clamp(first, first + TAIL_ENTRIES - 2) {
+            let width = tail
+                .get(index)
+                .map_or(self.tray_room() / 4.0, |entry| self.column_width(entry, shared))
+                .ceil();
+            if index > first && left + width + GAP + DOTS_WIDTH > tray.width {
+                break;
+            }
+            spans.push(Some(ColumnSpan { left, width }));
+            left += width + GAP;
+        }
+        Columns {
+            first,
+            gap: None,
+            spans,
+            ..*shared
         }
     }
 

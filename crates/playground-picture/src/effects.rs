@@ -3,16 +3,16 @@
 //! An effect's look depends on its *progress*, which runs from 0 to 1 in simulated time. It is fully visible at 0,
 //! because examples and single steps pause at exactly that moment, and it fades out at the end.
 //!
-//! Most effects are drawn at a server's tray. A tray has a *slot* for each log index in [`Columns`]. The words that go
+//! Most effects are drawn at a server's tray. A tray has a *slot* for each log index that it shows. The words that go
 //! with an effect are in `notes`.
 
 use playground_model::{Effect, EffectKind, EntryState, EntryView, Layer, Layers, MessageView, Role, Scene};
 
-use super::columns::Columns;
 use super::message_glyphs::lost_message;
 use super::shape::Pen;
+use super::trays::Tray;
 use super::{Clock, Mark, Picture, has_heavy_workload};
-use crate::layout::{Card, Point, Rect};
+use crate::layout::{Card, Curve, Point, Rect};
 use crate::palette::{BAD, GOOD, Shade};
 
 /// With reduced motion, an effect is frozen at this progress.
@@ -43,28 +43,30 @@ impl Picture {
     }
 
     /// Draws a frame around a newly committed entry, the entries that were overwritten, and a cross for a lost message.
-    pub(super) fn draw_effects(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_effects(&self, scene: &Scene, trays: &[Tray], clock: Clock, marks: &mut Vec<Mark>) {
         // The places that overwritten entries have been moved to.
         let mut taken = Vec::new();
         for (effect, progress) in self.visible_effects(scene, clock) {
             let mut drawn = Vec::new();
-            match effect.kind {
+            let tray = trays.iter().find(|tray| tray.server == effect.server);
+            match (&effect.kind, tray) {
                 // Leave the frame out while anything is highlighted, so that the two don't compete.
-                EffectKind::Committed { index } if self.pointed_at(scene).targets().next().is_none() => {
-                    drawn.extend(self.entry_frame(effect.server, columns, index, GOOD));
+                (&EffectKind::Committed { index }, Some(tray)) if self.pointed_at(scene).targets().next().is_none() => {
+                    drawn.extend(entry_frame(tray, index, GOOD));
                 }
-                EffectKind::Overwritten { first, count, ref old } => {
-                    // `old` holds only the last few of the overwritten entries.
-                    let first_known = first + count - old.len() as u64;
-                    let indexed_entries = (first_known..).zip(old);
-                    self.draw_overwritten(effect.server, indexed_entries, columns, &mut taken, &mut drawn);
-                    // A trace does not say what the old entries were, so frame their slots instead.
-                    if old.is_empty() {
-                        let indexes = first.max(columns.first)..=columns.last().min(first + count - 1);
-                        drawn.extend(indexes.filter_map(|index| self.entry_frame(effect.server, columns, index, BAD)));
-                    }
+                // A comparison draws the entries that it has led to replace.
+                (EffectKind::Overwritten { .. }, _) if scene.staging.comparison_at(effect.server).is_some() => {}
+                // A trace does not say what the old entries were, so frame their slots instead.
+                (EffectKind::Overwritten { first, count, old }, Some(tray)) if old.is_empty() => {
+                    let indexes = tray.columns.first.max(*first)..=tray.columns.last().min(first + count - 1);
+                    drawn.extend(indexes.filter_map(|index| entry_frame(tray, index, BAD)));
                 }
-                EffectKind::Lost { from } => drawn.push(Mark::stamp(lost_message(), self.halfway(from, effect.server))),
+                (EffectKind::Overwritten { .. }, Some(tray)) => {
+                    self.draw_pushed_out(effect, tray, &mut taken, &mut drawn);
+                }
+                (&EffectKind::Lost { from }, _) => {
+                    drawn.push(Mark::stamp(lost_message(), self.halfway(from, effect.server)));
+                }
                 _ => {}
             }
             let opacity = ((1.0 - progress) / FADE_SHARE).min(1.0);
@@ -72,36 +74,18 @@ impl Picture {
         }
     }
 
-    /// A frame around an entry in a server's tray, if the tray shows that index.
-    fn entry_frame(&self, server: u64, columns: &Columns, index: u64, color: Shade) -> Option<Mark> {
-        let slot = columns.slot(self.tray(server)?, index)?;
-        let pen = Pen::new(color, 2.0);
-        Some(Mark::plate(slot.grown(1.2), slot.height / 4.0, None, Some(pen)))
-    }
-
-    /// Draws the overwritten entries in red frames, next to the tray, as if the new entries had pushed them out.
-    /// `old` has each entry with its log index. Adds the area used to `taken`, or draws nothing if there is no room.
-    fn draw_overwritten<'a>(
-        &self,
-        server: u64,
-        old: impl Iterator<Item = (u64, &'a EntryView)>,
-        columns: &Columns,
-        taken: &mut Vec<Rect>,
-        marks: &mut Vec<Mark>,
-    ) {
-        let Some((tray, card)) = self.tray(server).zip(self.ring.seat(server).card) else {
+    /// Draws the overwritten entries next to the tray, as if the new entries had pushed them out. Adds the area used to
+    /// `taken`, or draws nothing if there is no room.
+    fn draw_pushed_out(&self, effect: &Effect, tray: &Tray, taken: &mut Vec<Rect>, marks: &mut Vec<Mark>) {
+        let slots = self.former_slots(effect, tray);
+        let (Some(&(first, _)), Some(&(last, _)), Some(card)) =
+            (slots.first(), slots.last(), self.ring.seat(tray.server).card)
+        else {
             return;
         };
-        let mut old = old.skip_while(|(index, _)| *index < columns.first).peekable();
-        let Some(first_slot) = old.peek().and_then(|(index, _)| columns.slot(tray, *index)) else {
-            return;
-        };
-
-        let slots = self.former_slots(old, tray, first_slot, columns);
-        let last_slot = slots.last().map_or(first_slot, |(slot, _)| *slot);
         let block = Rect {
-            width: last_slot.right() - first_slot.left,
-            ..first_slot
+            width: last.right() - first.left,
+            ..first
         };
 
         // Move the entries as one block to a free spot near the tray.
@@ -111,31 +95,48 @@ impl Picture {
         taken.push(spot.grown(2.0 * GAP));
         let offset = spot.center() - block.center();
         for (slot, entry) in slots {
-            let place = slot.moved(offset);
-            marks.push(Mark::stamp(self.entry_glyph(place, entry, columns), place.center()).faded(OVERWRITTEN_OPACITY));
-            marks.push(Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))));
+            marks.extend(self.overwritten_entry(slot.moved(offset), entry, tray));
         }
     }
 
-    /// Lines overwritten entries up where they were in the tray, from the slot `first` to the tray's end.
-    fn former_slots<'a>(
-        &self,
-        old: impl Iterator<Item = (u64, &'a EntryView)>,
-        tray: Rect,
-        first: Rect,
-        columns: &Columns,
-    ) -> Vec<(Rect, &'a EntryView)> {
+    /// An entry in a red frame, struck out.
+    pub(super) fn overwritten_entry(&self, place: Rect, entry: &EntryView, tray: &Tray) -> [Mark; 3] {
+        let inner = place.grown(-GAP);
+        let stroke = Curve::straight(
+            Point::new(inner.left, inner.bottom()),
+            Point::new(inner.right(), inner.top),
+        );
+        [
+            Mark::stamp(self.entry_glyph(place, entry, &tray.columns), place.center()).faded(OVERWRITTEN_OPACITY),
+            Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))),
+            Mark::curve(stroke, Pen::new(BAD, 1.2)).faded(OVERWRITTEN_OPACITY),
+        ]
+    }
+
+    /// Lines the entries that an effect has overwritten up where they were in the tray, as far as they fit.
+    pub(super) fn former_slots<'a>(&self, effect: &'a Effect, tray: &Tray) -> Vec<(Rect, &'a EntryView)> {
+        let EffectKind::Overwritten { first, count, old } = &effect.kind else {
+            return Vec::new();
+        };
+        // `old` holds only the last few of the overwritten entries.
+        let indexed = (first + count - old.len() as u64..).zip(old);
+        let mut old = indexed.skip_while(|(index, _)| *index < tray.columns.first).peekable();
+        let Some(first_slot) = old.peek().and_then(|(index, _)| tray.slot(*index)) else {
+            return Vec::new();
+        };
+
         let mut slots = Vec::new();
-        let mut next_left = first.left;
+        let mut next_left = first_slot.left;
         for (index, entry) in old {
-            let width = match columns.slot(tray, index) {
-                Some(slot) => slot.width,
+            let own_width = self.column_width(entry, &tray.columns);
+            let width = match tray.slot(index) {
+                Some(slot) => slot.width.max(own_width),
                 // The log has become shorter, so this index no longer has a column.
-                None => self.column_width(entry, columns),
+                None => own_width,
             };
             next_left += width + GAP;
-            let slot = Rect::new(next_left - width - GAP, first.top, width, first.height);
-            if slot.right() > tray.right() {
+            let slot = Rect::new(next_left - width - GAP, first_slot.top, width, first_slot.height);
+            if slot.right() > tray.area.right() {
                 break;
             }
             slots.push((slot, entry));
@@ -154,6 +155,13 @@ impl Picture {
         let is_free = !self.ring.is_on_link(spot) && !taken.iter().any(|other| other.overlaps(spot));
         is_free.then_some(spot)
     }
+}
+
+/// A frame around an entry, if the tray shows that index.
+fn entry_frame(tray: &Tray, index: u64, color: Shade) -> Option<Mark> {
+    let slot = tray.slot(index)?;
+    let pen = Pen::new(color, 2.0);
+    Some(Mark::plate(slot.grown(1.2), slot.height / 4.0, None, Some(pen)))
 }
 
 /// Whether an effect should be drawn: its layer must be on, and later events must not have made it misleading.

@@ -49,18 +49,10 @@ impl Picture {
         for (text, font) in &mut lines {
             *text = font.abridged(text, width_max - PADDING);
         }
-        let (width_min, height) = chip_size_min(detail, lines.len());
-        let widest = lines
-            .iter()
-            .map(|(text, font)| font.width(text) + PADDING)
-            .fold(0.0, f64::max);
         Chip {
-            lines,
-            size: [widest.max(width_min), height].map(tenths),
             colors: [color.line, color.fill],
-            state: self.layers.shown_state(entry.state),
             differs: entry.differs && self.layers.has(Layer::Details),
-            is_stack: false,
+            ..Chip::around(lines, self.layers.shown_state(entry.state), detail)
         }
     }
 
@@ -197,6 +189,17 @@ fn split_in_two(label: &str) -> impl Iterator<Item = &str> {
 }
 
 impl Chip {
+    /// The smallest chip that holds these lines, in the first term's color.
+    pub(super) fn around(lines: Vec<(String, Font)>, state: EntryState, detail: Detail) -> Chip {
+        let (width_min, height) = chip_size_min(detail, lines.len());
+        let widths = lines.iter().map(|(text, font)| font.width(text) + PADDING);
+        let width = widths.fold(width_min, f64::max);
+        Chip {
+            lines,
+            ..Chip::blank(state, width, height)
+        }
+    }
+
     /// A sample entry without text, for legends. It has the first term's color, because gray means a crashed server.
     pub(super) fn blank(state: EntryState, width: f64, height: f64) -> Chip {
         Chip {
@@ -234,11 +237,10 @@ impl Chip {
         }
     }
 
-    /// Draws the chip, centered on the origin.
-    pub(super) fn shapes(&self) -> Vec<Shape> {
+    pub(super) fn shapes(&self, center: Point) -> Vec<Shape> {
         let (width, height) = self.size();
         let [line, _] = self.colors;
-        let bounds = Rect::around(Point::ORIGIN, width, height);
+        let bounds = Rect::around(center, width, height);
         let (mut shapes, ink) = entry_box(bounds, self.state, self.colors);
         if self.is_stack {
             let behind = outline(bounds.moved(Point::new(STACK_OFFSET, -STACK_OFFSET)));
@@ -253,7 +255,7 @@ impl Chip {
         for (text, font) in &self.lines {
             shapes.push(Shape::text(
                 text.clone(),
-                Point::new(0.0, top + font.size() / 2.0),
+                center + Point::new(0.0, top + font.size() / 2.0),
                 *font,
                 ink,
             ));

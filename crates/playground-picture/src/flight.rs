@@ -94,6 +94,11 @@ impl Flight<'_> {
         route.into_iter().chain([ring]).collect()
     }
 
+    /// Whether it is drawn faintly and without a trail. A heartbeat that carries an outline is not.
+    pub(super) fn is_routine(&self) -> bool {
+        self.message.is_routine() && !matches!(self.glyph, Glyph::Pair(_))
+    }
+
     /// The curve parameter at which the message is drawn.
     pub(super) fn parameter(&self, now_us: u64) -> f64 {
         let flown = share(now_us, self.message.sent_us, self.message.ends_us());
@@ -141,11 +146,7 @@ impl Flight<'_> {
 
     /// The message and its arrowhead.
     pub(super) fn marks(&self, now_us: u64) -> [Mark; 2] {
-        let opacity = if self.message.is_routine() {
-            ROUTINE_OPACITY
-        } else {
-            1.0
-        };
+        let opacity = if self.is_routine() { ROUTINE_OPACITY } else { 1.0 };
         [
             Mark::Triangle {
                 corners: self.arrowhead(self.route.curve, self.parameter(now_us)),
@@ -164,7 +165,7 @@ impl Flight<'_> {
     /// The arrowhead's tip and its two back corners, for a message at `t`.
     fn arrowhead(&self, curve: Curve, t: f64) -> [Point; 3] {
         let direction = curve.direction(t);
-        let (length, gap) = if self.message.is_routine() {
+        let (length, gap) = if self.is_routine() {
             // A routine message has no shaft, so the arrowhead touches the icon.
             (ROUTINE_ARROWHEAD_LENGTH, -ICON_CLEARANCE)
         } else {

@@ -14,6 +14,8 @@ use crate::palette::{BAD, MUTED, PANEL, STAGE, Shade, WIRE};
 
 /// The width of the line around a pill or a pending vote.
 const OUTLINE_WIDTH: f64 = 1.3;
+/// The space within a pair of glyphs.
+const PAIR_GAP: f64 = 1.0;
 
 /// A glyph is centered on the origin.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -28,6 +30,8 @@ pub enum Glyph {
     /// A log entry.
     Entry(Chip),
     Pill(Pill),
+    /// A message and the outline of the entry that it names, from left to right.
+    Pair(Box<[Glyph; 2]>),
     Icon {
         icon: Icon,
         size: Tenths,
@@ -97,6 +101,10 @@ impl Glyph {
             Glyph::Plate(Plate { size, .. }) => (size[0].get(), size[1].get()),
             Glyph::Entry(chip) => chip.size(),
             Glyph::Pill(pill) => pill.size(),
+            Glyph::Pair(pair) => {
+                let [(left_width, left_height), (right_width, right_height)] = pair.each_ref().map(Glyph::size);
+                (left_width + PAIR_GAP + right_width, left_height.max(right_height))
+            }
             Glyph::Icon { size, .. } | Glyph::Pip { size, .. } => (size.get(), size.get()),
         }
     }
@@ -110,6 +118,7 @@ impl Glyph {
         match self {
             Glyph::Text { text, .. } | Glyph::Pill(Pill { text, .. }) => !text.is_empty(),
             Glyph::Entry(chip) => !chip.lines.is_empty(),
+            Glyph::Pair(pair) => pair.iter().any(Glyph::has_text),
             Glyph::Plate(_) | Glyph::Icon { .. } | Glyph::Pip { .. } => false,
         }
     }
@@ -123,6 +132,10 @@ impl Glyph {
     }
 
     pub fn shapes(&self) -> Vec<Shape> {
+        self.shapes_at(Point::ORIGIN)
+    }
+
+    fn shapes_at(&self, center: Point) -> Vec<Shape> {
         match *self {
             Glyph::Text {
                 ref text,
@@ -131,19 +144,25 @@ impl Glyph {
                 halo,
             } => vec![Shape::Label(Label {
                 halo,
-                ..Label::new(text.clone(), Point::ORIGIN, font, color)
+                ..Label::new(text.clone(), center, font, color)
             })],
             Glyph::Plate(Plate { radius, fill, pen, .. }) => {
                 vec![Shape::path(
-                    shape::rounded(self.bounds(Point::ORIGIN), radius.get()),
+                    shape::rounded(self.bounds(center), radius.get()),
                     fill,
                     pen,
                 )]
             }
-            Glyph::Entry(ref chip) => chip.shapes(),
-            Glyph::Pill(ref pill) => pill.shapes(),
-            Glyph::Icon { icon, size, color } => vec![icon.shape(Point::ORIGIN, size.get(), color)],
-            Glyph::Pip { state, size, color } => pip_shapes(state, size.get(), color),
+            Glyph::Entry(ref chip) => chip.shapes(center),
+            Glyph::Pill(ref pill) => pill.shapes(center),
+            Glyph::Pair(ref pair) => {
+                let [left, right] = &**pair;
+                let mut shapes = left.shapes_at(center - Point::new(f64::midpoint(PAIR_GAP, right.width()), 0.0));
+                shapes.extend(right.shapes_at(center + Point::new(f64::midpoint(PAIR_GAP, left.width()), 0.0)));
+                shapes
+            }
+            Glyph::Icon { icon, size, color } => vec![icon.shape(center, size.get(), color)],
+            Glyph::Pip { state, size, color } => pip_shapes(state, center, size.get(), color),
         }
     }
 }
@@ -196,18 +215,18 @@ impl Pill {
         ((self.content_width() + padding_x).max(height), height)
     }
 
-    fn shapes(&self) -> Vec<Shape> {
+    fn shapes(&self, center: Point) -> Vec<Shape> {
         let (width, height) = self.size();
         let (background, ink) = if self.is_filled {
             (self.color, PANEL)
         } else {
             (PANEL, self.color)
         };
-        let outline = shape::rounded(Rect::around(Point::ORIGIN, width, height), height);
+        let outline = shape::rounded(Rect::around(center, width, height), height);
         // The content is centered, with the icon at its left end and the text at its right end.
         let half = self.content_width() / 2.0;
-        let icon_at = Point::new(self.icon_size() / 2.0 - half, 0.0);
-        let text_at = Point::new(half - self.font.width(&self.text) / 2.0, 0.0);
+        let icon_at = center + Point::new(self.icon_size() / 2.0 - half, 0.0);
+        let text_at = center + Point::new(half - self.font.width(&self.text) / 2.0, 0.0);
         let pen = Pen::new(self.color, OUTLINE_WIDTH).with(self.dash);
         let mut shapes = vec![Shape::path(outline, Some(background), Some(pen))];
         if let Some(icon) = self.icon {
@@ -221,7 +240,7 @@ impl Pill {
 }
 
 /// A granted vote is a ticked disc, a pending one an empty circle, a missing one a thin ring, and a denied one a cross.
-fn pip_shapes(state: VoteState, size: f64, color: Shade) -> Vec<Shape> {
+fn pip_shapes(state: VoteState, center: Point, size: f64, color: Shade) -> Vec<Shape> {
     /// Keeps an outline, which is centered on its circle, within the pip's size.
     const OUTLINE_INSET: f64 = 0.7;
     const THIN_OUTLINE_WIDTH: f64 = 0.8;
@@ -229,11 +248,11 @@ fn pip_shapes(state: VoteState, size: f64, color: Shade) -> Vec<Shape> {
     const TICK_SCALE: f64 = 0.6;
     const CROSS_SCALE: f64 = 0.9;
 
-    let disc = |radius| shape::circle(Point::ORIGIN, radius);
+    let disc = |radius| shape::circle(center, radius);
     match state {
         VoteState::Granted => vec![
             Shape::filled(disc(size / 2.0), color),
-            Icon::Tick.shape(Point::ORIGIN, size * TICK_SCALE, PANEL),
+            Icon::Tick.shape(center, size * TICK_SCALE, PANEL),
         ],
         VoteState::Pending => vec![Shape::path(
             disc(size / 2.0 - OUTLINE_INSET),
@@ -244,6 +263,6 @@ fn pip_shapes(state: VoteState, size: f64, color: Shade) -> Vec<Shape> {
             disc(size / 2.0 - OUTLINE_INSET),
             Pen::new(WIRE, THIN_OUTLINE_WIDTH),
         )],
-        VoteState::Denied => vec![Icon::Cross.shape(Point::ORIGIN, size * CROSS_SCALE, BAD)],
+        VoteState::Denied => vec![Icon::Cross.shape(center, size * CROSS_SCALE, BAD)],
     }
 }

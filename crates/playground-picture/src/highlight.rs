@@ -58,3 +58,8 @@ impl Picture {
 pub(super) fn spot(area: Rect) -> Mark {
     Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(EDGE))
 }
+
+/// A highlight without a background.
+pub(super) fn frame(area: Rect) -> Mark {
+    Mark::plate(area.grown(MARGIN), 6.0, None, Some(Pen::new(SPOT, 2.0)))
+}

@@ -20,6 +20,7 @@
 mod cards;
 mod clients;
 mod columns;
+mod comparisons;
 mod counters;
 mod cut_labels;
 mod effects;
@@ -55,6 +56,7 @@ mod still;
 pub mod strip;
 pub mod svg;
 mod table;
+mod trays;
 
 use std::rc::Rc;
 
@@ -215,12 +217,14 @@ impl Picture {
     /// The marks around the ring: cards, clients and the footer.
     fn label_marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
         let columns = self.choose_columns(scene);
+        let trays = self.trays(scene, &columns);
         let mut marks = Vec::new();
-        self.draw_trays(scene, &columns, &mut marks);
-        self.draw_logs(scene, &columns, clock, &mut marks);
-        self.draw_indexes(scene, &columns, &mut marks);
-        self.draw_effects(scene, &columns, clock, &mut marks);
+        self.draw_trays(scene, &trays, &mut marks);
+        self.draw_logs(scene, &trays, clock, &mut marks);
+        self.draw_indexes(scene, &trays, &mut marks);
+        self.draw_effects(scene, &trays, clock, &mut marks);
         self.draw_cards(scene, clock, &mut marks);
+        self.draw_comparisons(scene, &trays, clock, &mut marks);
         self.draw_clients(scene, &mut marks);
         self.draw_footer(scene, clock, &mut marks);
         marks

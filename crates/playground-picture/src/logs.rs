@@ -1,19 +1,19 @@
 //! The logs in the ring: a tray beside each server, with the same indexes in the same columns on every server.
 //!
-//! A tray holds only a few entries, so `columns` first chooses one window of indexes for all trays.
-//! The drawing functions must all be given the same [`Columns`]. A *slot* is one column of one tray. It holds an entry,
+//! A tray holds only a few entries, which `columns` and `trays` choose.
+//! A *slot* is one column of one tray. It holds an entry,
 //! part of a snapshot's block, or a placeholder. A log that ends before the window is described in words instead.
 
 use playground_model::lag::Lag;
-use playground_model::{EffectKind, LogTail, Scene, Target};
+use playground_model::{EffectKind, Scene, Target};
 use playground_text::picture as words;
 
-use super::cards::clamp_to_row;
 use super::columns::{Columns, DOTS_WIDTH, GAP};
 use super::glyph::Glyph;
 use super::highlight::spot;
 use super::icon::Icon;
 use super::shape::Pen;
+use super::trays::Tray;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Font, Point, Rect, Seat};
 use crate::palette::{EDGE, MUTED, PANEL, WIRE};
@@ -22,17 +22,6 @@ use crate::palette::{EDGE, MUTED, PANEL, WIRE};
 const ARRIVAL_OPACITY: f64 = 0.3;
 
 impl Picture {
-    /// A server's tray, if the ring shows logs.
-    pub(super) fn tray(&self, server: u64) -> Option<Rect> {
-        let seat = self.ring.seat(server);
-        let row = seat.card.map(|card| card.log).filter(|log| log.height > 0.0)?;
-        let Some(width) = self.tray_width.filter(|&width| width < row.width) else {
-            return Some(row);
-        };
-        let left = clamp_to_row(row, seat.center.x, width) - width / 2.0;
-        Some(Rect { left, width, ..row })
-    }
-
     /// The narrowest tray that holds what a full tray shows of a scene.
     pub(super) fn tray_width_needed(&self, scene: &Scene) -> f64 {
         const PADDING: f64 = 14.0;
@@ -45,25 +34,29 @@ impl Picture {
     }
 
     /// Draws the trays, and the highlights in them. While every log is empty, the trays say so.
-    pub(super) fn draw_trays(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_trays(&self, scene: &Scene, trays: &[Tray], marks: &mut Vec<Mark>) {
         let pointed = self.pointed_at(scene);
-        for (server, tail) in (1..).zip(&scene.activity.tails) {
-            let Some(tray) = self.tray(server) else { continue };
-            self.draw_tray_box(tray, columns, marks);
+        for tray in trays {
+            let Tray { columns, tail, .. } = tray;
+            self.draw_tray_box(tray.area, columns, marks);
 
-            // Adjacent highlighted entries share one highlight.
+            // Adjacent highlighted entries share one highlight. A compared entry is the only one in its tray.
+            let is_highlighted = |index| {
+                tray.compared
+                    .map_or(pointed.covers(tray.server, index), |only| only == index)
+            };
             let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
             let indexes: Vec<u64> = indexes
-                .filter(|&index| columns.shows(tail) && pointed.covers(server, index))
-                .filter(|&index| columns.slot(tray, index).is_some())
+                .filter(|&index| tray.has_slots && is_highlighted(index))
+                .filter(|&index| tray.slot(index).is_some())
                 .collect();
             for run in indexes.chunk_by(|one, next| one + 1 == *next) {
-                let block = columns.block(tray, run[0], run[run.len() - 1]);
+                let block = columns.block(tray.area, run[0], run[run.len() - 1]);
                 marks.extend(block.map(spot));
             }
             // An empty slot is only framed, because a filled one would look like an entry.
             let missing = indexes.iter().filter(|&&index| index > tail.last_index);
-            for slot in missing.filter_map(|&index| columns.slot(tray, index)) {
+            for slot in missing.filter_map(|&index| tray.slot(index)) {
                 marks.push(Mark::plate(slot, slot.height / 6.0, Some(PANEL), None));
             }
         }
@@ -83,32 +76,31 @@ impl Picture {
     }
 
     /// Numbers the columns if the reader has to tell them apart. A log's only entry gets a number if the words name it.
-    pub(super) fn draw_indexes(&self, scene: &Scene, columns: &Columns, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_indexes(&self, scene: &Scene, trays: &[Tray], marks: &mut Vec<Mark>) {
         let is_index = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
         let named = scene.cast().map_or(&[][..], |cast| &cast.named_indexes);
         let is_wanted = !named.is_empty()
             || scene.cast().is_some_and(|cast| cast.wants_indexes)
             || self.highlight.targets().any(is_index);
-        if !is_wanted {
-            return;
-        }
         let font = Font::regular(self.ring.metrics().note.size().min(12.0));
-        for (server, tail) in (1..).zip(&scene.activity.tails) {
-            let Some((card, tray)) = self.ring.seat(server).card.zip(self.tray(server)) else {
+        for tray in trays.iter().filter(|tray| is_wanted || tray.compared.is_some()) {
+            let Some(card) = self.ring.seat(tray.server).card else {
                 continue;
             };
             let row = Rect {
-                left: tray.left,
+                left: tray.area.left,
                 ..card.indexes
             };
-            if !columns.shows(tail) || row.height <= 0.0 {
+            if !tray.has_slots || row.height <= 0.0 {
                 continue;
             }
+            let columns = &tray.columns;
             for index in columns.first..=columns.last() {
                 let number = index.to_string();
+                let is_named = named.contains(&index) || tray.compared == Some(index);
                 if let Some(slot) = columns.slot(row, index)
                     && font.width(&number) <= slot.width
-                    && (columns.count() > 1 || columns.first > 1 || named.contains(&index))
+                    && (columns.count() > 1 || columns.first > 1 || is_named)
                 {
                     marks.push(Mark::stamp(Glyph::plain_text(number, font, MUTED), slot.center()));
                 }
@@ -117,51 +109,47 @@ impl Picture {
     }
 
     /// Draws the contents of the trays.
-    pub(super) fn draw_logs(&self, scene: &Scene, columns: &Columns, clock: Clock, marks: &mut Vec<Mark>) {
-        for (server, tail) in (1..).zip(&scene.activity.tails) {
-            let Some(tray) = self.tray(server) else { continue };
-            if !columns.shows(tail) {
+    pub(super) fn draw_logs(&self, scene: &Scene, trays: &[Tray], clock: Clock, marks: &mut Vec<Mark>) {
+        for tray in trays {
+            let Tray {
+                area, columns, tail, ..
+            } = tray;
+            if !tray.has_slots {
                 if tail.last_index < columns.last() {
-                    marks.push(self.lag_label(tray, Lag::of(scene, server)));
+                    marks.push(self.lag_label(*area, Lag::of(scene, tray.server)));
                 }
                 continue;
             }
+            let dots_at = |x| {
+                Mark::stamp(
+                    Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED),
+                    Point::new(x, area.center().y),
+                )
+            };
             if columns.first > 1 {
-                let dots = Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED);
-                marks.push(Mark::stamp(
-                    dots,
-                    Point::new(tray.left + GAP + DOTS_WIDTH / 2.0, tray.center().y),
-                ));
+                marks.push(dots_at(area.left + GAP + DOTS_WIDTH / 2.0));
             }
             if columns.gap.is_some_and(|gap| gap <= tail.last_index)
-                && let Some(slot) = columns.slot(tray, columns.first)
+                && let Some(slot) = tray.slot(columns.first)
             {
-                let center = Point::new(slot.right() + f64::midpoint(GAP, DOTS_WIDTH), tray.center().y);
-                marks.push(Mark::stamp(Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED), center));
+                marks.push(dots_at(slot.right() + f64::midpoint(GAP, DOTS_WIDTH)));
             }
             if tail.last_index > columns.last() {
-                let center = Point::new(tray.right() - GAP - DOTS_WIDTH / 2.0, tray.center().y);
-                marks.push(Mark::stamp(Glyph::icon(Icon::Dots, DOTS_WIDTH, MUTED), center));
+                marks.push(dots_at(area.right() - GAP - DOTS_WIDTH / 2.0));
             }
-            marks.extend(self.tray_snapshot(scene, server, tray, tail, columns));
-            self.draw_tray_entries(scene, server, tray, columns, clock, marks);
+            marks.extend(self.tray_snapshot(scene, tray));
+            self.draw_tray_entries(scene, tray, clock, marks);
         }
     }
 
-    fn draw_tray_entries(
-        &self,
-        scene: &Scene,
-        server: u64,
-        tray: Rect,
-        columns: &Columns,
-        clock: Clock,
-        marks: &mut Vec<Mark>,
-    ) {
-        let tail = &scene.activity.tails[server as usize - 1];
+    fn draw_tray_entries(&self, scene: &Scene, tray: &Tray, clock: Clock, marks: &mut Vec<Mark>) {
+        let Tray {
+            server, columns, tail, ..
+        } = tray;
         // Entries that have just arrived slide and fade into their slots.
-        let received = self.arriving_entries(scene, server, clock);
+        let received = self.arriving_entries(scene, *server, clock);
         for index in columns.first.max(tail.compacted_index + 1)..=columns.last() {
-            let Some(slot) = columns.slot(tray, index) else {
+            let Some(slot) = tray.slot(index) else {
                 continue;
             };
             let Some(entry) = tail.get(index) else {
@@ -171,7 +159,7 @@ impl Picture {
             let glyph = self.entry_glyph(slot, entry, columns);
             marks.push(match received {
                 Some((first, progress)) if index >= first => {
-                    let at = self.slide_start(server, slot).toward(slot.center(), progress);
+                    let at = self.slide_start(*server, slot).toward(slot.center(), progress);
                     Mark::stamp(glyph, at).faded((ARRIVAL_OPACITY + progress).min(1.0))
                 }
                 _ => Mark::stamp(glyph, slot.center()),
@@ -216,13 +204,14 @@ impl Picture {
     }
 
     /// One block for all the columns that a snapshot has replaced.
-    fn tray_snapshot(&self, scene: &Scene, server: u64, tray: Rect, tail: &LogTail, columns: &Columns) -> Vec<Mark> {
-        let Some(block) = columns.block(tray, columns.first, tail.compacted_index) else {
+    fn tray_snapshot(&self, scene: &Scene, tray: &Tray) -> Vec<Mark> {
+        let Tray { columns, tail, .. } = tray;
+        let Some(block) = columns.block(tray.area, columns.first, tail.compacted_index) else {
             return Vec::new();
         };
         // During playback, the table's rows can be older than the ring.
         let mut rows = scene.logs.iter();
-        let row = rows.find(|row| row.server == server && row.first_index == tail.compacted_index + 1);
+        let row = rows.find(|row| row.server == tray.server && row.first_index == tail.compacted_index + 1);
         let font = Font::regular(self.ring.metrics().note.size().min(12.0));
         self.snapshot_block(row, block.grown(-1.0), font)
     }

@@ -11,7 +11,7 @@
 
 use std::mem::{Discriminant, discriminant};
 
-use playground_model::{MessageKind, MessageView, Scene};
+use playground_model::{Check, MessageKind, MessageView, Scene};
 
 use super::flight::Flight;
 use super::glyph::Glyph;
@@ -44,6 +44,7 @@ impl Picture {
     /// The flight of a message that may differ from the one in the scene, for example while it is being dragged.
     pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Flight<'a> {
         self.build_flight(
+            scene,
             message,
             self.is_sign(scene, message),
             &Barriers::new(&self.ring, &scene.links),
@@ -64,7 +65,7 @@ impl Picture {
         loop {
             let mut flights = self.build_flights(scene, &sign_kinds, &barriers);
             let conflicts = spacing::spread(&mut flights, &self.ring, &labels, &barriers, clock.now_us);
-            match kind_to_shrink(&flights, &conflicts) {
+            match kind_to_shrink(&flights, &conflicts, &sign_kinds) {
                 Some(kind) => sign_kinds.push(discriminant(&kind)),
                 None => return flights,
             }
@@ -81,7 +82,7 @@ impl Picture {
     ) -> Vec<Flight<'a>> {
         let build = |message: &'a MessageView| {
             let is_sign = self.is_sign(scene, message) || sign_kinds.contains(&discriminant(&message.kind));
-            self.build_flight(message, is_sign, barriers)
+            self.build_flight(scene, message, is_sign, barriers)
         };
         let staged = &scene.staging.messages;
         let is_staged = |message: &MessageView| staged.iter().any(|(other, _)| other.id == message.id);
@@ -150,8 +151,23 @@ impl Picture {
         }
     }
 
-    fn build_flight<'a>(&self, message: &'a MessageView, is_sign: bool, barriers: &Barriers) -> Flight<'a> {
-        let (glyph, color) = self.message_glyph(message, is_sign);
+    fn build_flight<'a>(
+        &self,
+        scene: &Scene,
+        message: &'a MessageView,
+        is_sign: bool,
+        barriers: &Barriers,
+    ) -> Flight<'a> {
+        let (mut glyph, color) = self.message_glyph(message, is_sign);
+        if let Some(comparison) = scene.staging.carried_by(message.id)
+            && let Some(outline) = self.outline(&comparison, self.ring.detail.max(Detail::Small))
+        {
+            // As in a log, the previous entry comes before the new ones.
+            glyph = Glyph::Pair(Box::new(match comparison.check {
+                Check::PreviousEntry { .. } => [Glyph::Entry(outline), glyph],
+                _ => [glyph, Glyph::Entry(outline)],
+            }));
+        }
         Flight {
             message,
             route: self.route(message, glyph.size(), barriers),
@@ -199,8 +215,7 @@ impl Picture {
         let receded_marks = receded.iter().flat_map(|flight| flight.marks(clock.now_us));
         marks.extend(receded_marks.map(|mark| mark.faded(RECEDED_OPACITY)));
 
-        let (routine, others): (Vec<&Flight>, Vec<&Flight>) =
-            shown.into_iter().partition(|flight| flight.message.is_routine());
+        let (routine, others): (Vec<&Flight>, Vec<&Flight>) = shown.into_iter().partition(|flight| flight.is_routine());
         if (1..=TRAILS_MAX).contains(&others.len()) && !has_heavy_workload(scene) {
             marks.extend(self.wall_openings(scene, &others));
             // Free play never rests on a frame, so it saves the work.
@@ -241,9 +256,15 @@ impl Picture {
 }
 
 /// The kind of message to turn into signs next, given the indexes of the flights that still cover text or are covered.
-fn kind_to_shrink(flights: &[Flight], conflicts: &[usize]) -> Option<MessageKind> {
+fn kind_to_shrink(
+    flights: &[Flight],
+    conflicts: &[usize],
+    sign_kinds: &[Discriminant<MessageKind>],
+) -> Option<MessageKind> {
     let in_conflict = conflicts.iter().map(|&nth| &flights[nth]);
-    let worded = in_conflict.filter(|flight| flight.glyph.has_text());
+    // An outline keeps its words even beside a sign.
+    let worded = in_conflict
+        .filter(|flight| flight.glyph.has_text() && !sign_kinds.contains(&discriminant(&flight.message.kind)));
     // Prefer a message without entries (`false` sorts first), because an entry's words say the most.
     let flight = worded.min_by_key(|flight| matches!(flight.glyph, Glyph::Entry(_)))?;
     Some(flight.message.kind)

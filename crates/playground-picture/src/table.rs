@@ -308,7 +308,7 @@ fn text_at(text: String, font: Font, color: Shade, start: Point) -> Mark {
 }
 
 /// How the entry at `index` looks, or `None` if the log does not have it.
-fn entry_view(row: &LogRow, index: u64) -> Option<EntryView> {
+pub(super) fn entry_view(row: &LogRow, index: u64) -> Option<EntryView> {
     let entry = row.entry(index)?;
     Some(EntryView {
         term: entry.term,

@@ -47,6 +47,7 @@ crate::topics! {
     first_steps,
     headline,
     beats,
+    comparison,
     examples,
     practice,
     lesson,

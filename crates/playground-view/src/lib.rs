@@ -13,6 +13,7 @@ mod changes;
 mod clients;
 pub mod cluster;
 mod copies;
+pub mod decisions;
 mod degradation;
 mod details;
 mod differences;

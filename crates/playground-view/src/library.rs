@@ -119,6 +119,12 @@ fn plot_start(play: &Play, sequence: &SequenceOptions) -> Moment {
 
 /// Gives each stop the author's lines on the way there, and the steps that the script has waited for.
 fn add_outlines(scenario: &Scenario, play: &Play, stops: &mut [Stop], lang: Lang) {
+    let mut follows_question = false;
+    for stop in stops.iter_mut() {
+        stop.outline.leads_to_question = stop.is_question && !follows_question;
+        follows_question = stop.is_question;
+    }
+
     let last = stops.len() - 1;
     for narration in &play.narration {
         // Without captions, all lines lead to the stop at the end.

@@ -109,6 +109,7 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         id: id.0,
         name: story::server(id.0),
         note: None,
+        comparison: None,
         role: Role::Crashed,
         term: 0,
         leader: None,

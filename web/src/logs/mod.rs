@@ -5,6 +5,7 @@
 //! [`log_scroll`] tracks which columns those are. The row headings and the state machines stay in place while the
 //! entries scroll between them, and [`fit`] makes sure that only whole columns are in sight.
 
+mod check_result;
 mod columns;
 pub(crate) mod few_entries;
 mod fit;
@@ -58,6 +59,8 @@ pub(crate) struct Props {
     pub(crate) is_terms_only: bool,
     /// Whether the headings and the state machines are as narrow as possible.
     pub(crate) is_narrow: bool,
+    /// Whether the table gives the results of comparisons, because no ring does.
+    pub(crate) shows_comparisons: bool,
     /// Whether a click on a server crashes or restarts it, rather than opening its details.
     pub(crate) crashes_servers: bool,
     pub(crate) ui: Ui,

@@ -10,13 +10,15 @@
 
 use playground_text::{Text, logs, sequence};
 use raft_playground::model::table::{Omissions, Pointer, TableStyle};
-use raft_playground::model::{Highlight, Layer, LogEntry, LogRow, Role, Selection, ServerView, Target, prose};
+use raft_playground::model::{
+    Comparison, Highlight, Layer, LogEntry, LogRow, Role, Selection, ServerView, Target, prose,
+};
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::columns::Columns;
-use super::{Props, label, pointers, state};
+use super::{Props, check_result, label, pointers, state};
 use crate::ring::server::role_class;
 use crate::ui::{Part, Ui};
 
@@ -37,6 +39,10 @@ struct RowProps {
     /// The server's role in words, unless it is hidden.
     title: Option<Text>,
     note: Option<String>,
+    /// What the server is seen comparing, if no ring shows it.
+    comparison: Option<Comparison>,
+    /// The index of the entry that the server compares, or that its request names.
+    compared_index: Option<u64>,
     /// Whether the note is the table's own, and says that the server is cut off.
     is_cut_off: bool,
     term: u64,
@@ -78,6 +84,8 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
             .as_ref()
             .map(|note| prose::plain(note, props.ui.locale.names))
             .or_else(|| is_cut_off.then(|| logs::cut_off().text(props.ui.locale))),
+        comparison: server.comparison.filter(|_| props.shows_comparisons),
+        compared_index: check_result::compared_index(&props.servers, server),
         is_cut_off,
         term: server.term,
         // `visible_from` changes as the table scrolls, but `view` never reads it. A constant keeps the props equal, so
@@ -191,6 +199,7 @@ fn heading(props: &RowProps, on_select: Callback<MouseEvent>) -> Html {
             if let Some(note) = &props.note {
                 <span class={classes!("remark", props.is_cut_off.then_some("cut-off"))}>{ note }</span>
             }
+            { for props.comparison.iter().map(|shown| check_result::view(shown, ui.locale)) }
             // A log that has scrolled out of sight would look empty, so say where it ends.
             if let Some(last) = props.ends_before {
                 <span class="ends">{ "← " }{ logs::ends_at(last).text(ui.locale) }</span>
@@ -219,7 +228,7 @@ fn cell(props: &RowProps, index: u64) -> Html {
     let class = classes!(
         "entry-cell",
         (props.pointed_index == Some(index)).then_some("lit"),
-        highlight_class(&props.highlight, row.server, index),
+        highlight_class(props, index),
         is_in_snapshot(row, index).then_some("in-snapshot"),
         pointer_marks.is_some().then_some("marked")
     );
@@ -232,8 +241,9 @@ fn cell(props: &RowProps, index: u64) -> Html {
 }
 
 /// A highlighted column has one outline, and a single entry has its own.
-fn highlight_class(highlight: &Highlight, server: u64, index: u64) -> Option<&'static str> {
-    if highlight.has(Target::Entry { server, index }) {
+fn highlight_class(props: &RowProps, index: u64) -> Option<&'static str> {
+    let (highlight, server) = (&props.highlight, props.row.server);
+    if props.compared_index == Some(index) || highlight.has(Target::Entry { server, index }) {
         return Some("spot");
     }
     highlight.has(Target::Index(index)).then_some("spot-column")

@@ -110,6 +110,7 @@ pub(super) fn logs(page: &Page) -> Part {
         columns: page.panels.log_scroll.columns(&page.scene.logs, has_spare_column),
         at_end: page.panels.log_scroll.is_at_end(),
         crashes_servers: page.is_lone_table() && !page.appearance.is_readonly && page.scene.trace.is_none(),
+        shows_comparisons: !page.appearance.pictures().has(PartSet::RING),
         is_narrow: is_table_narrow(page),
         is_terms_only: page.scene.cluster.shows_only_terms,
         ui: page.ui.clone(),

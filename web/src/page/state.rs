@@ -186,7 +186,7 @@ impl Appearance {
                 .and_then(|look| look.layers)
                 .unwrap_or(self.layers)
         } else {
-            self.layers.without_messages()
+            self.layers.in_table()
         }
     }
 

@@ -115,6 +115,12 @@ impl Scene {
         {
             return false;
         }
+        // A comparison takes the place of its receiver's title, which is in the document.
+        let [shown, others_shown] =
+            [self, other].map(|scene| scene.staging.shown_comparisons().map(|(shown, _)| shown));
+        if !shown.eq(others_shown) {
+            return false;
+        }
         let with_others_motion = Scene {
             servers: other.servers.clone(),
             activity: other.activity.clone(),

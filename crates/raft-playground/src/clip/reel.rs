@@ -181,6 +181,7 @@ impl Clip {
             event: footage.moment_at(shot.at_us),
             rest: footage.moment_at(shot.pose.us.min(footage.end_us)),
             outdated: None,
+            decisions: Vec::new(),
         };
         let range = footage.from.at.0 + 1..=footage.end_us;
         self.main_lines(&range, ends_at_stop).iter().map(beat).collect()

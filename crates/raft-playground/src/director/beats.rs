@@ -3,6 +3,7 @@
 //! The lines are the author's (`narration`), or else tell the weightiest happenings (`selection`). This file gives each
 //! line its moments, so that no two beats overlap. How long they take on screen is up to the `Film`.
 
+mod decisions;
 mod folding;
 mod narration;
 mod selection;
@@ -18,6 +19,7 @@ use raft_sim::{Instant, Moment};
 
 use super::cue::{Footage, just_before};
 use super::flights;
+pub(crate) use decisions::ShownDecision;
 
 /// A beat rests this far into the flight of the messages that it sends, where they are furthest from each other.
 const REQUEST_SHARE: f64 = 0.6;
@@ -44,6 +46,8 @@ pub(crate) struct Beat {
     pub(crate) rest: Moment,
     /// The first later moment at which the line is out of date.
     pub(crate) outdated: Option<Moment>,
+    /// In order. Free play has none.
+    pub(crate) decisions: Vec<ShownDecision>,
 }
 
 /// A line, before its neighbors have limited its moments.
@@ -56,6 +60,8 @@ struct Draft {
     event: Moment,
     /// The last of its events.
     last: Moment,
+    /// The moments just after the happenings that a generated line tells.
+    moments: Vec<Moment>,
     /// When the motion that leads to the event begins.
     lead_us: u64,
     /// When the messages that the event sends are well on their way, if they are the thing to watch.
@@ -78,6 +84,11 @@ pub(crate) fn of_passage(
         drafts.extend(groups.iter().map(|group| Draft::of(group, footage, layers)));
     }
     let mut beats = arrange(&drafts, footage, stop);
+    if !outline.leads_to_question {
+        for (beat, draft) in beats.iter_mut().zip(&drafts) {
+            decisions::add(beat, draft, footage, layers);
+        }
+    }
     // No moment is without a line. An author's lines stay the only ones.
     if let Some(first) = beats.first_mut() {
         match of_wait(footage.from, first.from).filter(|_| !drafts[0].is_authored) {
@@ -101,6 +112,7 @@ pub(super) fn of_wait(from: Moment, stop: Moment) -> Option<Beat> {
         event: from,
         rest: stop,
         outdated: None,
+        decisions: Vec::new(),
     })
 }
 
@@ -159,6 +171,7 @@ impl Draft {
             event: commit.unwrap_or(&first).moment,
             is_authored: false,
             last: last.moment,
+            moments: group.iter().map(|happening| happening.moment).collect(),
             lead_us: if first.what.is_action() {
                 at.0
             } else {
@@ -213,6 +226,7 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
             event: draft.event,
             rest,
             outdated,
+            decisions: Vec::new(),
         });
         earliest = rest;
     }

@@ -1,6 +1,7 @@
 //! What there is to see in a stretch of a history, whether it is simulated or a trace.
 
 use playground_model::{Actor, Layer, Layers, MessageKind, StoryKind};
+use playground_view::decisions::Decision;
 use playground_view::explain::happening::{Happening, What};
 use raft_sim::{Instant, Moment};
 
@@ -18,6 +19,8 @@ pub struct Footage {
     pub flights: Vec<Flight>,
     /// In order. A trace has none.
     pub gestures: Vec<Gesture>,
+    /// In order, without the routine ones. Only the way to a stop has any, and a trace has none.
+    pub decisions: Vec<Decision>,
     /// Whether a write was committed before the stretch.
     pub follows_commit: bool,
     /// Where the stretch begins. In a trace, only the times of moments mean anything.

@@ -3,6 +3,7 @@
 //! In a [passage](Film::of_passage), the picture waits for the lines. In [free play](Film::of_free_play), it never
 //! waits, and the lines that there is no time to read are left out.
 
+mod comparisons;
 mod passage;
 
 use std::ops::Range;
@@ -15,6 +16,8 @@ use raft_sim::Moment;
 use super::beats::Beat;
 use super::gesture::Gesture;
 use super::pace::Pace;
+pub(super) use comparisons::COMPARISON_US;
+use comparisons::TimedComparison;
 pub(super) use passage::{GESTURE_US, NOTICE_US, REST_US};
 
 /// In free play, a line stays for at least this long, and for no longer than `STALE_US`.
@@ -50,6 +53,7 @@ pub(crate) struct Film {
     holds: Vec<Hold>,
     lines: Vec<Line>,
     gestures: Vec<TimedGesture>,
+    comparisons: Vec<TimedComparison>,
     /// The cluster times of the start, the holds and the stop.
     rests_us: Rc<[u64]>,
     /// Where a passage ends.
@@ -182,6 +186,7 @@ impl Film {
 
     pub(crate) fn staging(&self, real_us: u64) -> Staging {
         let mut staging = Staging {
+            comparisons: self.comparisons.iter().filter_map(|timed| timed.at(real_us)).collect(),
             rests_us: Rc::clone(&self.rests_us),
             ..Staging::default()
         };

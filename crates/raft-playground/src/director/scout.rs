@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use playground_model::{Actor, MessageKind, Role};
+use playground_view::decisions::{Arrival, Interest};
 use playground_view::explain::happening::Happening;
 use playground_view::explain::story::{Narrator, StoryLine};
 use playground_view::{confirms_nothing, kind_of, role};
@@ -64,6 +65,7 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
 
     let mut happenings = actions.happenings;
     let mut step_times_us = Vec::new();
+    let mut decisions = Vec::new();
     let mut finder = GestureFinder::new(timeline);
     let mut copy = timeline.fork();
     let mut narrator = Narrator::new(&copy);
@@ -73,7 +75,14 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
             end_us = copy.world().now().0;
             break;
         }
+        let arrivals = if until_us.is_some() {
+            Arrival::due(&copy)
+        } else {
+            Vec::new()
+        };
         copy.step_forward();
+        let decision = arrivals.iter().find_map(|arrival| arrival.decision(&copy));
+        decisions.extend(decision.filter(|decision| decision.interest != Interest::Routine));
         step_times_us.push(copy.world().now().0);
         happenings.extend(narrator.happening(&copy));
         narrator.update(&copy);
@@ -99,6 +108,7 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
         happenings,
         flights: scout.flights.into_values().collect(),
         gestures: finder.gestures,
+        decisions,
         follows_commit: world
             .servers()
             .iter()

@@ -63,6 +63,12 @@ pub(crate) fn tell(footage: &Footage, beats: &[Beat], stop: Moment, layers: Laye
     let stills = beats
         .iter()
         .flat_map(|beat| [beat.from, beat.rest])
+        .chain(
+            beats
+                .iter()
+                .flat_map(|beat| &beat.decisions)
+                .map(|decision| decision.moment),
+        )
         .chain(poses.iter().copied())
         .chain(
             gestures
@@ -77,7 +83,10 @@ pub(crate) fn tell(footage: &Footage, beats: &[Beat], stop: Moment, layers: Laye
         brakes.extend(closing_heartbeats(footage, to_us, layers));
     }
 
-    let motion_seconds = |beat: &Beat| reading_us(&beat.text.text(locale)).saturating_sub(REST_US) as f64 / 1e6;
+    let motion_seconds = |beat: &Beat| {
+        let still_us = REST_US + beat.comparing_us();
+        reading_us(&beat.text.text(locale)).saturating_sub(still_us) as f64 / 1e6
+    };
     let mut fitting = Fitting::new(&demands, &brakes, from_us..to_us);
     let brisk = fitting.meet(&limits(from_us..to_us, beats, motion_seconds));
     let stretched = beats

@@ -29,6 +29,7 @@
 
 mod actions;
 mod announcer;
+mod clicked_message;
 mod config;
 mod example;
 mod faults;

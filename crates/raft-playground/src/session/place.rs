@@ -7,6 +7,7 @@ use std::mem;
 
 use raft_sim::Moment;
 
+use super::clicked_message::ClickedMessage;
 use super::first_steps::Episode;
 use super::playhead::HistoryId;
 use super::screening::{Passage, Screening};
@@ -22,6 +23,7 @@ pub(super) struct Place {
     pub(super) goals: Vec<Moment>,
     pub(super) episode: Option<Episode>,
     pub(super) screening: Option<Screening>,
+    pub(super) clicked_message: Option<ClickedMessage>,
 }
 
 impl Place {
@@ -32,6 +34,7 @@ impl Place {
             goals: Vec::new(),
             episode: None,
             screening: None,
+            clicked_message: None,
         }
     }
 

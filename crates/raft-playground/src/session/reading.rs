@@ -28,6 +28,7 @@ impl Session {
     /// Plans the film of the passage at the cursor if necessary, and finds the reader's place in it.
     pub(super) fn update_screening(&mut self) {
         self.follow_history();
+        self.follow_clicked_message();
         let audience = (self.watched_layers, self.locale);
         let passage = self.passage();
         let old = self.place.screening.take();
@@ -138,10 +139,15 @@ impl Session {
     }
 
     pub(super) fn staging(&self) -> Staging {
-        match self.paced_screening() {
-            Some(screening) if !self.has_reduced_motion => screening.staging(),
-            _ => Staging::default(),
+        let mut staging = self.paced_screening().map(Screening::staging).unwrap_or_default();
+        if self.has_reduced_motion {
+            staging = staging.without_motion();
         }
+        let clicked = self.place.clicked_message.as_ref();
+        if let Some(comparison) = clicked.and_then(|clicked| clicked.comparison(self.timeline())) {
+            staging.comparisons = vec![comparison];
+        }
+        staging
     }
 
     pub(super) fn has_next_line(&self) -> bool {

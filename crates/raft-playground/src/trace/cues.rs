@@ -76,6 +76,7 @@ pub(super) fn look_ahead(run: &PreparedRun, state: &State, now_us: u64, until_us
         happenings: Vec::new(),
         flights: Vec::new(),
         gestures: Vec::new(),
+        decisions: Vec::new(),
         follows_commit: false,
         from: Moment {
             step: 0,

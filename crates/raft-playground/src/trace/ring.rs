@@ -137,6 +137,7 @@ fn server_view(
         id: page_id(id),
         name: story::server(page_id(id)),
         note: None,
+        comparison: None,
         hides_tally: false,
         role,
         term: server.term.unwrap_or(0),

@@ -2,6 +2,7 @@
 //! example prints each step's lines and the timings.
 
 mod causes;
+mod comparisons;
 mod first_steps;
 mod lines;
 mod passages;

@@ -60,6 +60,7 @@ pub(super) fn drafts(footage: &Footage, narration: &[Narration], stop: Moment, l
                 at,
             },
             last: moment,
+            moments: Vec::new(),
             lead_us,
             sent_until_us: None,
             is_authored: true,

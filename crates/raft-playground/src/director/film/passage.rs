@@ -6,7 +6,7 @@ use std::ops::Range;
 use playground_text::Locale;
 use raft_sim::{Instant, Moment};
 
-use super::{Film, Hold, Line, TimedGesture};
+use super::{COMPARISON_US, Film, Hold, Line, TimedGesture};
 use crate::director::beats::Beat;
 use crate::director::cue::just_before;
 use crate::director::gesture::{Gesture, GestureKind};
@@ -29,6 +29,8 @@ pub(in crate::director) const GESTURE_US: u64 = 1_200_000;
 enum Station {
     /// A gesture needs time before the step, but not before this moment.
     Before(Moment),
+    /// A comparison needs time after its message has arrived, and before the step.
+    Comparison,
     /// A pose needs time after the step.
     After,
 }
@@ -48,7 +50,7 @@ impl Film {
             stop: Some(stop),
             ..Film::default()
         };
-        let mut stations = stations(poses, &gestures);
+        let mut stations = stations(beats, poses, &gestures);
         let mut end_us = 0;
         for beat in beats {
             film.hold_at_stations(&mut stations, beat.from, end_us);
@@ -56,12 +58,13 @@ impl Film {
             let read_us = from_us + reading_us(&beat.text.text(locale));
             if beat.from < beat.event {
                 // If there is too little motion, most of the reading comes before the event.
-                let unused_us = read_us.saturating_sub(film.arrival_us(beat.rest) + REST_US);
+                let unused_us = read_us.saturating_sub(film.arrival_us(beat.rest) + beat.comparing_us() + REST_US);
                 let notice_us = (from_us + NOTICE_US).saturating_sub(film.arrival_us(beat.event));
                 film.hold(beat.from, notice_us.max(unused_us * 2 / 3));
             }
             film.hold_at_stations(&mut stations, beat.rest, from_us);
-            let seen_us = film.real_us_at(beat.event) + POSE_US;
+            let last_decision = beat.decisions.last().map_or(beat.event, |decision| decision.moment);
+            let seen_us = film.real_us_at(beat.event.max(last_decision)) + POSE_US;
             film.hold(
                 beat.rest,
                 REST_US.max(read_us.max(seen_us).saturating_sub(film.arrival_us(beat.rest))),
@@ -90,6 +93,7 @@ impl Film {
             .chain([stop.at.0])
             .collect();
         film.gestures = gestures.into_iter().map(|gesture| film.timed(gesture)).collect();
+        film.comparisons = film.timed_comparisons();
         film
     }
 
@@ -101,6 +105,7 @@ impl Film {
                     let done_us = free_us.max(self.real_us_at(earliest)) + GESTURE_US;
                     self.hold(just_before(moment), done_us.saturating_sub(self.arrival_us(moment)));
                 }
+                Station::Comparison => self.hold(just_before(moment), COMPARISON_US),
                 Station::After => self.hold(moment, POSE_US),
             }
         }
@@ -128,7 +133,10 @@ impl Film {
             }
             GestureKind::Arrival { resumed, .. } => {
                 let from_us = self.real_us_at(*resumed);
-                (from_us, free_us.max(from_us)..step_us)
+                let mut decisions = self.lines.iter().flat_map(|line| &line.beat.decisions);
+                let is_compared = decisions.any(|decision| decision.moment == gesture.moment);
+                let arrival_us = if is_compared { step_us - COMPARISON_US } else { step_us };
+                (from_us, free_us.max(from_us)..arrival_us)
             }
             GestureKind::Loss { message } => {
                 let line_end_us = ends_us().find(|&us| us > step_us);
@@ -183,8 +191,15 @@ impl Film {
     }
 }
 
+impl Beat {
+    /// How long the picture waits for the comparisons under this line.
+    pub(in crate::director) fn comparing_us(&self) -> u64 {
+        self.decisions.len() as u64 * COMPARISON_US
+    }
+}
+
 /// In order.
-fn stations(poses: &[Moment], gestures: &[Gesture]) -> VecDeque<(Moment, Station)> {
+fn stations(beats: &[Beat], poses: &[Moment], gestures: &[Gesture]) -> VecDeque<(Moment, Station)> {
     let of_gestures = gestures.iter().filter_map(|gesture| match gesture.kind {
         GestureKind::Timeout { .. } => Some((gesture.moment, Station::Before(Moment::default()))),
         GestureKind::Arrival { resumed, .. } => Some((gesture.moment, Station::Before(resumed))),
@@ -197,5 +212,8 @@ fn stations(poses: &[Moment], gestures: &[Gesture]) -> VecDeque<(Moment, Station
         .collect();
     stations.sort_unstable();
     stations.truncate(STATIONS_MAX);
+    let decisions = beats.iter().flat_map(|beat| &beat.decisions);
+    stations.extend(decisions.map(|decision| (decision.moment, Station::Comparison)));
+    stations.sort_unstable();
     stations.into()
 }

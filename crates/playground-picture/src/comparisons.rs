@@ -1,0 +1,249 @@
+//! Draws what a server compares when a request arrives.
+//!
+//! The request carries the entry that it names as an *outline*. On arrival, the outline moves next to the slot that it
+//! is held against, and the *result* appears beside it. Both take the rows of the receiver's title and note, so they
+//! cover nothing and the layout stays as it is.
+
+use playground_model::{Check, Comparison, EntryState, Phase, Role, Scene, Share, Verdict};
+use playground_text::{comparison as words, picture, ring};
+
+use super::cards::clamp_to_row;
+use super::entry::Chip;
+use super::glyph::Glyph;
+use super::highlight::{frame, spot};
+use super::icon::Icon;
+use super::shape::Pen;
+use super::trays::Tray;
+use super::{Clock, Mark, Picture};
+use crate::layout::{Card, Curve, Detail, Font, Point, Rect};
+use crate::palette::{BAD, GOOD, PANEL, Shade};
+
+/// The space beside an outline, and between the result's icon and its word.
+const GAP: f64 = 4.0;
+
+/// A result in one of its wordings: the formula, above an icon and a word. The smallest cards have only one line.
+struct ResultText {
+    lines: Vec<Vec<Glyph>>,
+    line_height: f64,
+}
+
+impl Picture {
+    /// The outline of the entry that a request names, if it names one.
+    pub(super) fn outline(&self, comparison: &Comparison, detail: Detail) -> Option<Chip> {
+        let named = comparison.carried()?;
+        let (index, term) = (named.index.0, named.term.0);
+        let place = match comparison.check {
+            Check::PreviousEntry { .. } => words::previous(index),
+            _ if index == 0 => words::no_last(),
+            _ => words::last(index),
+        };
+        let term_text = match detail {
+            Detail::Full => ring::term(term),
+            _ => picture::term_in_short(term),
+        };
+        let size = detail.metrics().note.size().min(12.0);
+        let mut lines = vec![(self.localize(&place), Font::bold(size))];
+        lines.extend((index > 0).then(|| (self.localize(&term_text), Font::regular(size - 1.0))));
+        if detail == Detail::Mini {
+            lines.clear();
+        }
+        Some(Chip {
+            colors: [self.term_color(term).line, PANEL],
+            ..Chip::around(lines, EntryState::Unknown, detail)
+        })
+    }
+
+    pub(super) fn draw_comparisons(&self, scene: &Scene, trays: &[Tray], clock: Clock, marks: &mut Vec<Mark>) {
+        for (comparison, phase) in scene.staging.shown_comparisons() {
+            let Some(card) = self.ring.seat(comparison.receiver).card else {
+                continue;
+            };
+            let tray = trays.iter().find(|tray| tray.server == comparison.receiver);
+            match tray.zip(self.outline(&comparison, self.ring.detail)) {
+                Some((tray, outline)) => self.draw_entry_check(scene, (comparison, phase), tray, outline, clock, marks),
+                None => self.draw_state_check(scene, &comparison, card, marks),
+            }
+        }
+    }
+
+    /// Lights up the receiver's vote or term.
+    fn draw_state_check(&self, scene: &Scene, comparison: &Comparison, card: Card, marks: &mut Vec<Mark>) {
+        let rows = comparison_rows(card);
+        let [long, short] = self.result_texts(comparison);
+        let result = if long.width() <= rows.width { long } else { short };
+        let center = self.ring.center(comparison.receiver);
+        let near_x = self.tray(comparison.receiver).map_or(center, Rect::center).x;
+        let area = result.bounds(Point::new(clamp_to_row(rows, near_x, result.width()), rows.center().y));
+
+        let server = &scene.servers[comparison.receiver as usize - 1];
+        match (comparison.check, self.term_bounds(server)) {
+            // A leader's term is white, and needs its dark background.
+            (Check::Terms { .. }, Some(term)) if server.role == Role::Leader => marks.push(frame(term.moved(center))),
+            (Check::Terms { .. }, Some(term)) => marks.push(spot(term.moved(center))),
+            _ => marks.push(spot(area)),
+        }
+        result.draw(area, marks);
+    }
+
+    /// Holds an outline against its slot. Entries that the receiver has replaced take the room to its right.
+    fn draw_entry_check(
+        &self,
+        scene: &Scene,
+        (comparison, phase): (Comparison, Phase),
+        tray: &Tray,
+        outline: Chip,
+        clock: Clock,
+        marks: &mut Vec<Mark>,
+    ) {
+        let Some(card) = self.ring.seat(tray.server).card else {
+            return;
+        };
+        let rows = comparison_rows(card);
+        let slot = comparison.slot().and_then(|index| tray.slot(index));
+        let (width, height) = outline.size();
+        let slot_x = slot.map_or(tray.area.left, |slot| slot.center().x);
+        let aligned = Rect::around(
+            Point::new(clamp_to_row(rows, slot_x, width), rows.center().y),
+            width,
+            height,
+        );
+        let (place, result, area) = self.place_result(&comparison, aligned, card);
+
+        if let Phase::Held(share) = phase
+            && share != Share::WHOLE
+        {
+            let receiver = self.ring.center(comparison.receiver);
+            let arrival =
+                receiver + receiver.direction(self.ring.center(comparison.sender)) * (self.ring.reach + width / 2.0);
+            marks.push(Mark::stamp(
+                Glyph::Entry(outline),
+                arrival.toward(place.center(), share.get()),
+            ));
+            return;
+        }
+        let replaced = self.replaced_entries(scene, phase, tray, aligned, clock);
+        let has_room = replaced.is_empty() || (place == aligned && area.left < place.left);
+        let place = if has_room { place } else { aligned };
+        if let Some(slot) = slot.filter(|_| place != aligned) {
+            let edge = |rect: Rect, side: f64| rect.center() + Point::new(0.0, side * rect.height / 2.0);
+            let line = Curve::straight(edge(slot, -card.open_side()), edge(place, card.open_side()));
+            marks.push(Mark::curve(line, Pen::new(outline.colors[0], 1.3)));
+        }
+        marks.extend([spot(place), Mark::stamp(Glyph::Entry(outline), place.center())]);
+        if has_room {
+            result.draw(area, marks);
+        }
+        marks.extend(replaced);
+    }
+
+    /// Finds room for the result beside an outline that is `aligned` with its slot, preferably to the left. If there is
+    /// none, the outline gives way. Returns the outline's place, the wording and its place.
+    fn place_result(&self, comparison: &Comparison, aligned: Rect, card: Card) -> (Rect, ResultText, Rect) {
+        let beside = |outline: Rect, side: f64, result: &ResultText| {
+            let distance = outline.width / 2.0 + GAP + result.width() / 2.0;
+            result.bounds(outline.center() + Point::new(side * distance, 0.0))
+        };
+        for side in [-1.0, 1.0] {
+            for result in self.result_texts(comparison) {
+                let area = beside(aligned, side, &result);
+                if self.ring.is_free_beside(card, area) {
+                    return (aligned, result, area);
+                }
+            }
+        }
+        let [_, result] = self.result_texts(comparison);
+        let side = (card.bounds.center().x - aligned.center().x).signum();
+        let area = beside(aligned, side, &result);
+        let shift = Point::new(
+            clamp_to_row(card.bounds, area.center().x, area.width) - area.center().x,
+            0.0,
+        );
+        (aligned.moved(shift), result, area.moved(shift))
+    }
+
+    /// The entries that the receiver has just replaced, on their way from its tray to the right of the `outline`.
+    fn replaced_entries(&self, scene: &Scene, phase: Phase, tray: &Tray, outline: Rect, clock: Clock) -> Vec<Mark> {
+        let Phase::Decided(share) = phase else {
+            return Vec::new();
+        };
+        let effects = self
+            .visible_effects(scene, clock)
+            .filter(|(effect, _)| effect.server == tray.server);
+        let slots: Vec<_> = effects
+            .flat_map(|(effect, _)| self.former_slots(effect, tray))
+            .collect();
+        let Some(&(first, _)) = slots.first() else {
+            return Vec::new();
+        };
+        let way = Point::new(
+            (outline.right() + GAP - first.left).max(0.0),
+            outline.center().y - first.center().y,
+        );
+        let moved = slots
+            .into_iter()
+            .map(|(slot, entry)| (slot.moved(way * share.get()), entry));
+        moved
+            .flat_map(|(place, entry)| self.overwritten_entry(place, entry, tray))
+            .collect()
+    }
+
+    /// The long wording and the short one.
+    fn result_texts(&self, comparison: &Comparison) -> [ResultText; 2] {
+        let font = self.ring.metrics().note;
+        let (icon, color): (Icon, Shade) = match comparison.verdict {
+            Verdict::Passes => (Icon::Tick, GOOD),
+            Verdict::Fails | Verdict::IsIgnored => (Icon::Cross, BAD),
+        };
+        comparison.formula().map(|formula| {
+            let formula = Glyph::text(self.localize(&formula), font.with_weight(true), color);
+            let icon = Glyph::icon(icon, font.size() - 2.0, color);
+            let conclusion = Glyph::text(self.localize(&comparison.conclusion()), font, color);
+            let lines = match (self.ring.detail, comparison.verdict) {
+                (Detail::Mini, _) => vec![vec![formula]],
+                // A cross would say that the message is refused.
+                (_, Verdict::IsIgnored) => vec![vec![formula], vec![conclusion]],
+                _ => vec![vec![formula], vec![icon, conclusion]],
+            };
+            ResultText {
+                lines,
+                line_height: font.size() + 1.0,
+            }
+        })
+    }
+}
+
+impl ResultText {
+    fn width(&self) -> f64 {
+        self.lines.iter().map(|line| line_width(line)).fold(0.0, f64::max)
+    }
+
+    fn bounds(&self, center: Point) -> Rect {
+        Rect::around(center, self.width(), self.line_height * self.lines.len() as f64)
+    }
+
+    fn draw(self, area: Rect, marks: &mut Vec<Mark>) {
+        let mut y = area.top + self.line_height / 2.0;
+        for line in self.lines {
+            let mut left = area.center().x - line_width(&line) / 2.0;
+            for glyph in line {
+                let width = glyph.width();
+                marks.push(Mark::stamp(glyph, Point::new(left + width / 2.0, y)));
+                left += width + GAP;
+            }
+            y += self.line_height;
+        }
+    }
+}
+
+fn line_width(line: &[Glyph]) -> f64 {
+    line.iter().map(|glyph| glyph.width() + GAP).sum::<f64>() - GAP
+}
+
+/// The rows of a card's title and note.
+fn comparison_rows(card: Card) -> Rect {
+    Rect {
+        top: card.title.top.min(card.note.top),
+        height: card.title.height + card.note.height,
+        ..card.title
+    }
+}

@@ -1,0 +1,91 @@
+//! Decides which part of its log each tray shows.
+//!
+//! All trays share their [`Columns`], with one exception. If a server compares an entry that has no column, its tray
+//! begins with that entry for as long as the comparison is shown.
+
+use std::borrow::Cow;
+
+use playground_model::{LogTail, Scene, TAIL_ENTRIES};
+
+use super::Picture;
+use super::cards::clamp_to_row;
+use super::columns::Columns;
+use super::table::entry_view;
+use crate::layout::Rect;
+
+pub(super) struct Tray<'a> {
+    pub(super) server: u64,
+    pub(super) area: Rect,
+    pub(super) columns: Cow<'a, Columns>,
+    pub(super) tail: Cow<'a, LogTail>,
+    /// The index of the entry that the server compares, or that its own request names.
+    pub(super) compared: Option<u64>,
+    /// Whether the log reaches the columns, or its missing entry is the point. Otherwise, words say where it ends.
+    pub(super) has_slots: bool,
+}
+
+impl Tray<'_> {
+    pub(super) fn slot(&self, index: u64) -> Option<Rect> {
+        self.columns.slot(self.area, index)
+    }
+}
+
+impl Picture {
+    /// The area of a server's tray, if the ring shows logs.
+    pub(super) fn tray(&self, server: u64) -> Option<Rect> {
+        let seat = self.ring.seat(server);
+        let row = seat.card.map(|card| card.log).filter(|log| log.height > 0.0)?;
+        let Some(width) = self.tray_width.filter(|&width| width < row.width) else {
+            return Some(row);
+        };
+        let left = clamp_to_row(row, seat.center.x, width) - width / 2.0;
+        Some(Rect { left, width, ..row })
+    }
+
+    pub(super) fn trays<'a>(&self, scene: &'a Scene, columns: &'a Columns) -> Vec<Tray<'a>> {
+        let tray = |(server, tail)| {
+            let held = scene
+                .staging
+                .comparison_at(server)
+                .and_then(|(comparison, _)| comparison.slot());
+            let mut tray = Tray {
+                server,
+                area: self.tray(server)?,
+                columns: Cow::Borrowed(columns),
+                tail: Cow::Borrowed(tail),
+                compared: held.or_else(|| named_index(scene, server)),
+                has_slots: columns.shows(tail) || held.is_some(),
+            };
+            if let Some(index) = held
+                && tray.slot(index).is_none()
+            {
+                let tail = tail_from(scene, server, index)?;
+                tray.columns = Cow::Owned(self.columns_from(index, &tail, columns, tray.area));
+                tray.tail = Cow::Owned(tail);
+            }
+            Some(tray)
+        };
+        (1..).zip(&scene.activity.tails).filter_map(tray).collect()
+    }
+}
+
+/// The index that a request from this server names, from its departure until its comparison is over.
+fn named_index(scene: &Scene, server: u64) -> Option<u64> {
+    let staging = &scene.staging;
+    let carried = scene
+        .messages
+        .iter()
+        .filter_map(|message| staging.carried_by(message.id));
+    let mut comparisons = carried.chain(staging.shown_comparisons().map(|(comparison, _)| comparison));
+    let own = comparisons.find(|comparison| comparison.sender == server)?;
+    Some(own.carried()?.index.0)
+}
+
+/// The entries of a server's log from an index on, as many as a tail holds.
+fn tail_from(scene: &Scene, server: u64, index: u64) -> Option<LogTail> {
+    let row = scene.logs.iter().find(|row| row.server == server)?;
+    let last = row.last_index().min(index + TAIL_ENTRIES - 1);
+    Some(LogTail::new(row.first_index - 1, last, last, |index| {
+        entry_view(row, index)
+    }))
+}
