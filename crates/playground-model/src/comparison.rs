@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use playground_text::{Text, comparison as words, ring};
 use raft_core::Position;
 
-use super::{Layer, Layers, MessageKind};
+use super::{Layer, Layers, MessageKind, Target};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Comparison {
@@ -61,6 +61,15 @@ impl Comparison {
             Check::PreviousEntry { theirs, .. } => Some(theirs.index.0),
             Check::Vote { .. } | Check::Terms { .. } => None,
         }
+    }
+
+    /// The sender's and the receiver's entries that are compared.
+    pub fn entries(&self) -> impl Iterator<Item = Target> + use<> {
+        let entry = |server, index| Target::Entry { server, index };
+        let theirs = self.carried().map(|named| entry(self.sender, named.index.0));
+        theirs
+            .into_iter()
+            .chain(self.slot().map(|index| entry(self.receiver, index)))
     }
 
     /// Whether these layers show both the message and what it is compared with.

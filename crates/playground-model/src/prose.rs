@@ -42,6 +42,13 @@ pub fn plain(text: &str, names: ServerNames) -> String {
     spans(text, names).into_iter().map(|span| span.text).collect()
 }
 
+/// Whether a text has a label such as "x=1", and not merely as part of "x=10".
+pub fn names(text: &str, label: &str) -> bool {
+    let continues = |letter: char| letter.is_ascii_alphanumeric();
+    text.match_indices(label)
+        .any(|(at, _)| !text[..at].ends_with(continues) && !text[at + label.len()..].starts_with(continues))
+}
+
 /// Replaces each whole word from `S1` to `S9` with that server's name. `S10` and `OS1` stay as they are.
 fn with_names(text: &str, names: ServerNames) -> String {
     let is_boundary = |letter: char| !letter.is_ascii_alphanumeric() && letter != '_';

@@ -52,9 +52,21 @@ pub struct Focus {
     pub targets: Highlight,
     /// The IDs of the messages that belong to the line. `None` if all of them may.
     pub messages: Option<Rc<[u64]>>,
+    /// The entries that change or are compared under the line. `None` if no log, tally or note should recede.
+    pub entries: Option<Highlight>,
 }
 
 impl Focus {
+    /// The same highlights, with nothing receding.
+    #[must_use]
+    pub fn on_paper(&self) -> Focus {
+        Focus {
+            targets: self.targets.clone(),
+            messages: None,
+            entries: None,
+        }
+    }
+
     /// Whether the line names this server or client.
     pub fn names(&self, actor: Actor) -> bool {
         match actor {

@@ -17,6 +17,7 @@ use playground_text::{picture, ring};
 use super::pips::Pips;
 use super::servers::{FONT_SIZE_MIN, not_on_disk_underline};
 use super::shape::{Label, Shape};
+use super::subject::Subject;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Detail, Font, Point, Rect};
 use crate::palette::{BAD, INK, MUTED, STAGE, Shade};
@@ -63,14 +64,15 @@ impl Picture {
     }
 
     /// Draws each server's tally and, unless the author's note has taken the row, a note on what the server is doing.
-    pub(super) fn draw_cards(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_cards(&self, scene: &Scene, subject: &Subject, clock: Clock, marks: &mut Vec<Mark>) {
         for server in scene.servers.iter().filter(|server| server.comparison.is_none()) {
             let Some(card) = self.ring.seat(server.id).card else {
                 continue;
             };
             let counter = self.counter(scene, server, clock);
+            let mut own = Vec::new();
             if let Some((counter, row)) = counter.as_ref().zip(self.tally_row(server)) {
-                Pips::new(&counter.tally, row).draw(self.term_color(server.term).line, marks);
+                Pips::new(&counter.tally, row).draw(self.term_color(server.term).line, &mut own);
             }
             if card.note.height > 0.0
                 && server.note.is_none()
@@ -78,8 +80,10 @@ impl Picture {
             {
                 let glyph = self.note_glyph(&note, card.note.width);
                 let x = self.text_center_x(server, card.note, glyph.width());
-                marks.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
+                own.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
             }
+            let opacity = subject.card_opacity(scene, server.id);
+            marks.extend(own.into_iter().map(|mark| mark.faded(opacity)));
         }
     }
 

@@ -10,6 +10,7 @@ use playground_model::{Effect, EffectKind, EntryState, EntryView, Layer, Layers,
 
 use super::message_glyphs::lost_message;
 use super::shape::Pen;
+use super::subject::Subject;
 use super::trays::Tray;
 use super::{Clock, Mark, Picture, has_heavy_workload};
 use crate::layout::{Card, Curve, Point, Rect};
@@ -43,7 +44,14 @@ impl Picture {
     }
 
     /// Draws a frame around a newly committed entry, the entries that were overwritten, and a cross for a lost message.
-    pub(super) fn draw_effects(&self, scene: &Scene, trays: &[Tray], clock: Clock, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_effects(
+        &self,
+        scene: &Scene,
+        trays: &[Tray],
+        subject: &Subject,
+        clock: Clock,
+        marks: &mut Vec<Mark>,
+    ) {
         // The places that overwritten entries have been moved to.
         let mut taken = Vec::new();
         for (effect, progress) in self.visible_effects(scene, clock) {
@@ -56,6 +64,7 @@ impl Picture {
                 }
                 // A comparison draws the entries that it has led to replace.
                 (EffectKind::Overwritten { .. }, _) if scene.staging.comparison_at(effect.server).is_some() => {}
+                (EffectKind::Overwritten { .. }, _) if !subject.is_about(effect.server) => {}
                 // A trace does not say what the old entries were, so frame their slots instead.
                 (EffectKind::Overwritten { first, count, old }, Some(tray)) if old.is_empty() => {
                     let indexes = tray.columns.first.max(*first)..=tray.columns.last().min(first + count - 1);

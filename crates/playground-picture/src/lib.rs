@@ -54,6 +54,7 @@ mod snapshot;
 mod spacing;
 mod still;
 pub mod strip;
+mod subject;
 pub mod svg;
 mod table;
 mod trays;
@@ -218,12 +219,13 @@ impl Picture {
     fn label_marks(&self, scene: &Scene, clock: Clock) -> Vec<Mark> {
         let columns = self.choose_columns(scene);
         let trays = self.trays(scene, &columns);
+        let subject = self.subject(scene);
         let mut marks = Vec::new();
         self.draw_trays(scene, &trays, &mut marks);
-        self.draw_logs(scene, &trays, clock, &mut marks);
+        self.draw_logs(scene, &trays, &subject, clock, &mut marks);
         self.draw_indexes(scene, &trays, &mut marks);
-        self.draw_effects(scene, &trays, clock, &mut marks);
-        self.draw_cards(scene, clock, &mut marks);
+        self.draw_effects(scene, &trays, &subject, clock, &mut marks);
+        self.draw_cards(scene, &subject, clock, &mut marks);
         self.draw_comparisons(scene, &trays, clock, &mut marks);
         self.draw_clients(scene, &mut marks);
         self.draw_footer(scene, clock, &mut marks);

@@ -13,6 +13,7 @@ use super::glyph::Glyph;
 use super::highlight::spot;
 use super::icon::Icon;
 use super::shape::Pen;
+use super::subject::Subject;
 use super::trays::Tray;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Font, Point, Rect, Seat};
@@ -109,7 +110,14 @@ impl Picture {
     }
 
     /// Draws the contents of the trays.
-    pub(super) fn draw_logs(&self, scene: &Scene, trays: &[Tray], clock: Clock, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_logs(
+        &self,
+        scene: &Scene,
+        trays: &[Tray],
+        subject: &Subject,
+        clock: Clock,
+        marks: &mut Vec<Mark>,
+    ) {
         for tray in trays {
             let Tray {
                 area, columns, tail, ..
@@ -138,11 +146,11 @@ impl Picture {
                 marks.push(dots_at(area.right() - GAP - DOTS_WIDTH / 2.0));
             }
             marks.extend(self.tray_snapshot(scene, tray));
-            self.draw_tray_entries(scene, tray, clock, marks);
+            self.draw_tray_entries(scene, tray, subject, clock, marks);
         }
     }
 
-    fn draw_tray_entries(&self, scene: &Scene, tray: &Tray, clock: Clock, marks: &mut Vec<Mark>) {
+    fn draw_tray_entries(&self, scene: &Scene, tray: &Tray, subject: &Subject, clock: Clock, marks: &mut Vec<Mark>) {
         let Tray {
             server, columns, tail, ..
         } = tray;
@@ -157,13 +165,14 @@ impl Picture {
                 continue;
             };
             let glyph = self.entry_glyph(slot, entry, columns);
-            marks.push(match received {
+            let mark = match received {
                 Some((first, progress)) if index >= first => {
                     let at = self.slide_start(*server, slot).toward(slot.center(), progress);
                     Mark::stamp(glyph, at).faded((ARRIVAL_OPACITY + progress).min(1.0))
                 }
                 _ => Mark::stamp(glyph, slot.center()),
-            });
+            };
+            marks.push(mark.faded(subject.entry_opacity(*server, index, entry)));
         }
     }
 

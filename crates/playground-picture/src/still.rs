@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use playground_model::{Highlight, Layer, Layers, PartSet, Role, Scene, ServerView};
+use playground_model::{Focus, Highlight, Layer, Layers, PartSet, Role, Scene, ServerView, Subtitle};
 use playground_text::{Locale, Text, ring as words};
 
 use super::shape::Shape;
@@ -64,10 +64,15 @@ impl Still {
     /// A size at which the ring shows all its details.
     pub const SIZE: (f64, f64) = (680.0, 630.0);
 
-    /// Draws a scene as if it were paused, leaving out whatever `layers` hides.
+    /// Draws a scene as if it were paused, leaving out whatever `layers` hides. Nothing in it recedes.
     pub fn draw(&self, scene: &Rc<Scene>, now_us: u64) -> Element {
+        let on_paper = |subtitle: &Subtitle| Subtitle {
+            focus: subtitle.focus.as_ref().map(Focus::on_paper),
+            ..subtitle.clone()
+        };
         let paused = Rc::new(Scene {
             playing: false,
+            subtitle: scene.subtitle.as_ref().map(on_paper),
             ..(**scene).clone()
         });
         let (content, frame, scale) = self.content(&paused, &[], now_us);

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use playground_model::example::{Awaited, Example, Narration, Stop};
 use playground_model::exercise::{Exercise, Puzzle};
 use playground_model::sequence_options::{Note, SequenceOptions};
-use playground_model::{Actor, label};
+use playground_model::{Actor, label, prose};
 use playground_text::{Lang, examples as words};
 use raft_core::Payload;
 use raft_scenario::{
@@ -74,13 +74,6 @@ pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc
     }
 }
 
-/// Whether a text has a label such as "x=1", and not merely as part of "x=10".
-fn names(text: &str, label: &str) -> bool {
-    let continues = |letter: char| letter.is_ascii_alphanumeric();
-    text.match_indices(label)
-        .any(|(at, _)| !text[..at].ends_with(continues) && !text[at + label.len()..].starts_with(continues))
-}
-
 /// The write that the captions name most often, or the only write. Of equals, the first wins.
 fn subject(play: &Play, stops: &[Stop]) -> Option<String> {
     /// A script can have thousands of writes.
@@ -93,7 +86,7 @@ fn subject(play: &Play, stops: &[Stop]) -> Option<String> {
         _ => None,
     });
     let writes: Vec<String> = writes.take(CONSIDERED_MAX).collect();
-    let mentions = |write: &String| stops.iter().filter(|stop| names(&stop.text, write)).count();
+    let mentions = |write: &String| stops.iter().filter(|stop| prose::names(&stop.text, write)).count();
     let named = writes
         .iter()
         .rev()

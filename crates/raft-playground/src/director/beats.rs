@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use playground_model::example::Outline;
-use playground_model::{Focus, Layers};
+use playground_model::{Focus, Layers, Target};
 use playground_text::{Locale, Text, beats as words};
 use playground_view::explain::happening::{Happening, Weight, What};
 use raft_sim::{Instant, Moment};
@@ -84,10 +84,11 @@ pub(crate) fn of_passage(
         drafts.extend(groups.iter().map(|group| Draft::of(group, footage, layers)));
     }
     let mut beats = arrange(&drafts, footage, stop);
-    if !outline.leads_to_question {
-        for (beat, draft) in beats.iter_mut().zip(&drafts) {
+    for (beat, draft) in beats.iter_mut().zip(&drafts) {
+        if !outline.leads_to_question {
             decisions::add(beat, draft, footage, layers);
         }
+        add_entries(beat, footage);
     }
     // No moment is without a line. An author's lines stay the only ones.
     if let Some(first) = beats.first_mut() {
@@ -97,6 +98,27 @@ pub(crate) fn of_passage(
         }
     }
     beats
+}
+
+/// Lets everything recede under a line with a subject, except the entries that change or are compared in its stretch.
+fn add_entries(beat: &mut Beat, footage: &Footage) {
+    let Some(focus) = beat
+        .focus
+        .as_mut()
+        .filter(|focus| focus.targets.targets().next().is_some())
+    else {
+        return;
+    };
+    let stretch = footage.happenings_between(beat.from, beat.rest).iter();
+    let changed = stretch
+        .filter(|happening| happening.weight() > Weight::Routine || happening.who.iter().any(|&who| focus.names(who)))
+        .flat_map(|happening| &happening.entries)
+        .map(|&entry| match entry {
+            Target::Entry { index, .. } => Target::Index(index),
+            other => other,
+        });
+    let compared = beat.decisions.iter().flat_map(|decision| decision.comparison.entries());
+    focus.entries = Some(changed.chain(compared).collect());
 }
 
 /// The beat for a time in which nothing gets a line; `None` unless time passes.
@@ -165,6 +187,7 @@ impl Draft {
             focus: Focus {
                 targets: joined.targets().collect(),
                 messages: Some(flights::related(&footage.flights, group).into()),
+                entries: None,
             },
             weight: joined.weight(),
             before: footage.before_cause(first.moment),

@@ -1,0 +1,78 @@
+//! Decides what recedes under a line: the entries, tallies and notes that the line is not about.
+//!
+//! A line is about an entry that it names, highlights or compares, or that changes under it. If there is no such entry,
+//! it is about the whole log of each server that it names.
+
+use playground_model::{Actor, EntryView, Focus, Highlight, Scene, Target, prose};
+
+use super::Picture;
+
+/// A committed entry keeps its solid box and light text, so at this opacity it does not look uncommitted.
+const ENTRY_OPACITY: f64 = 0.42;
+const CARD_OPACITY: f64 = 0.35;
+
+pub(super) struct Subject<'a> {
+    /// `None` if nothing recedes.
+    focus: Option<&'a Focus>,
+    pointed: Highlight,
+    /// The current line; empty if there is none.
+    line: String,
+}
+
+impl Picture {
+    pub(super) fn subject<'a>(&self, scene: &'a Scene) -> Subject<'a> {
+        let current = scene.subtitle.as_ref().filter(|subtitle| !subtitle.is_past);
+        Subject {
+            focus: scene.focus().filter(|focus| focus.entries.is_some()),
+            pointed: self.pointed_at(scene),
+            line: current
+                .map(|subtitle| self.localize(&subtitle.text))
+                .unwrap_or_default(),
+        }
+    }
+}
+
+impl Subject<'_> {
+    pub(super) fn entry_opacity(&self, server: u64, index: u64, entry: &EntryView) -> f64 {
+        let Some((focus, entries)) = self.focus.and_then(|focus| Some((focus, focus.entries.as_ref()?))) else {
+            return 1.0;
+        };
+        let is_named = !entry.label.is_empty() && prose::names(&self.line, &entry.label);
+        let is_entry = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
+        let is_about_entries =
+            self.line.contains('=') || focus.targets.targets().chain(entries.targets()).any(is_entry);
+        let is_in_named_log = !is_about_entries && focus.names(Actor::Server(server));
+        if is_named || is_in_named_log || self.pointed.covers(server, index) || entries.covers(server, index) {
+            1.0
+        } else {
+            ENTRY_OPACITY
+        }
+    }
+
+    /// The opacity of a server's tally and note. One that counts a write which the line names stays too.
+    pub(super) fn card_opacity(&self, scene: &Scene, server: u64) -> f64 {
+        let mut copies = scene.activity.copies.iter().chain(&scene.activity.commits);
+        let counts_subject = copies.any(|copies| {
+            let is_named = |entry: &EntryView| !entry.label.is_empty() && prose::names(&self.line, &entry.label);
+            copies.leader == server && copies.entry.as_ref().is_some_and(is_named)
+        });
+        if self.is_about(server) || counts_subject {
+            1.0
+        } else {
+            CARD_OPACITY
+        }
+    }
+
+    /// Whether a server belongs to the line. Without a subject, all do.
+    pub(super) fn is_about(&self, server: u64) -> bool {
+        self.focus.is_none_or(|focus| {
+            let is_own =
+                |target| matches!(target, Target::Server(id) | Target::Entry { server: id, .. } if id == server);
+            let names_no_server = !focus
+                .targets
+                .targets()
+                .any(|target| matches!(target, Target::Server(_)));
+            names_no_server || self.pointed.targets().any(is_own)
+        })
+    }
+}
