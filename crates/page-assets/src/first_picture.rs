@@ -18,7 +18,7 @@ pub(crate) fn draw(size: (f64, f64)) -> String {
             size,
             arrangement: Arrangement::RingOnly,
             colors: Colors::Variable,
-            layers: Layers::DEFAULT,
+            layers: Layers::FREE_PLAY,
             highlight: Highlight::default(),
             locale: lang.into(),
             is_frame: false,

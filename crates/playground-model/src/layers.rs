@@ -75,6 +75,8 @@ pub enum Layer {
     Disks,
     /// The results of comparisons, in a log table that cannot draw their messages. Authors cannot name it.
     Verdicts,
+    /// A no-op shows only its term, unless it is pointed at or selected.
+    QuietNoOps,
 }
 
 /// A set of layers.
@@ -89,11 +91,12 @@ impl From<Layer> for Layers {
 
 impl Layers {
     pub const NONE: Layers = Layers(BitFlags::EMPTY);
-    /// Everything but the values, which would replace the terms.
-    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values | Verdicts}));
+    /// Everything but the layers that replace or remove something.
+    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values | Verdicts | QuietNoOps}));
     pub const DEFAULT: Layers = Layers::all_but(make_bitflags!(Layer::{
-        Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks | Verdicts
+        Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks | Verdicts | QuietNoOps
     }));
+    pub const FREE_PLAY: Layers = Layers(Layers::DEFAULT.0.union_c(make_bitflags!(Layer::{QuietNoOps})));
     /// The moment at which a follower applies a write.
     pub const APPLYING: Layers = Layers(make_bitflags!(Layer::{Commits | Effects}));
     /// The moment at which a timer runs out, in a diagram that also shows the states.
@@ -115,7 +118,7 @@ impl Layers {
     ];
 
     /// The names that authors use. Naming `votes` or `timeline` selects the fuller variant, which is off by default.
-    const NAMES: [(&str, Layers); 32] = [
+    const NAMES: [(&str, Layers); 33] = [
         ("values", Layers::of(Layer::Values)),
         ("leader", Layers::of(Layer::Leader)),
         ("roles", Layers::of(Layer::Roles)),
@@ -146,6 +149,7 @@ impl Layers {
         ("waits", Layers::of(Layer::Waits)),
         ("states", Layers::of(Layer::States)),
         ("disks", Layers::of(Layer::Disks)),
+        ("quiet-no-ops", Layers::of(Layer::QuietNoOps)),
         ("all", Layers::ALL),
         ("none", Layers::NONE),
     ];
@@ -200,10 +204,10 @@ impl Layers {
         let used = match picture {
             PictureKind::Ring => !make_bitflags!(Layer::{Progress | Fields | Waits | States | Disks}),
             PictureKind::Logs => make_bitflags!(Layer::{
-                Values | Leader | Roles | Terms | Links | Commits | Progress | Details | Key
+                Values | Leader | Roles | Terms | Links | Commits | Progress | Details | Key | QuietNoOps
                     | Actions | Timeline | FigureTimeline
             }),
-            PictureKind::Sequence => !make_bitflags!(Layer::{Quorum}),
+            PictureKind::Sequence => !make_bitflags!(Layer::{Quorum | QuietNoOps}),
         };
         (self.0 ^ Layers::DEFAULT.0).intersects(used)
     }

@@ -25,7 +25,7 @@ use super::table::StepBack;
 use super::trace::TraceHandle;
 use super::zones::ZoneView;
 use super::{
-    Activity, Cast, ClientView, Focus, Lane, Layers, Lines, LinkView, LogRow, Mark, MessageView, Presentation,
+    Activity, Cast, ClientView, Focus, Lane, Layer, Layers, Lines, LinkView, LogRow, Mark, MessageView, Presentation,
     Property, Selection, ServerView, SometimesProperty, Staging, Story, Subtitle, Symbol, Target,
 };
 
@@ -193,6 +193,19 @@ impl Scene {
             .as_ref()
             .map(|open| open.example.presentation)
             .unwrap_or_default()
+    }
+
+    /// The layers to use if nobody asks for others. A script keeps the labels of its no-ops, unless it has given them up.
+    pub fn default_layers(&self) -> Layers {
+        let is_quiet = match &self.example {
+            Some(open) => open
+                .example
+                .presentation
+                .layers
+                .is_some_and(|layers| layers.has(Layer::QuietNoOps)),
+            None => self.trace.is_none(),
+        };
+        if is_quiet { Layers::FREE_PLAY } else { Layers::DEFAULT }
     }
 
     /// The locale for this scene's texts. The names in `wanted` override an example's, but not a trace's.

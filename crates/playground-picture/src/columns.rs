@@ -8,7 +8,6 @@ use playground_model::{EntryView, LogTail, Scene, TAIL_ENTRIES, Target};
 use playground_text::logs;
 
 use super::entry::Chip;
-use super::glyph::Glyph;
 use super::{Picture, has_heavy_workload};
 use crate::layout::{Detail, Rect, tenths};
 
@@ -270,11 +269,11 @@ impl Picture {
         }
     }
 
-    pub(super) fn entry_glyph(&self, slot: Rect, entry: &EntryView, columns: &Columns) -> Glyph {
+    pub(super) fn slot_chip(&self, slot: Rect, entry: &EntryView, columns: &Columns) -> Chip {
         /// Keeps rounding from abridging a label that fits exactly.
         const SLACK: f64 = 0.1;
         let chip = self.column_chip(entry, self.ring.detail, columns, slot.width + SLACK);
-        Glyph::Entry(chip.widened(slot.width))
+        chip.widened(slot.width)
     }
 }
 

@@ -8,6 +8,7 @@
 
 use playground_model::{Effect, EffectKind, EntryState, EntryView, Layer, Layers, MessageView, Role, Scene};
 
+use super::glyph::Glyph;
 use super::message_glyphs::lost_message;
 use super::shape::Pen;
 use super::subject::Subject;
@@ -110,13 +111,14 @@ impl Picture {
 
     /// An entry in a red frame, struck out.
     pub(super) fn overwritten_entry(&self, place: Rect, entry: &EntryView, tray: &Tray) -> [Mark; 3] {
+        let chip = self.quieted(self.slot_chip(place, entry, &tray.columns), entry);
         let inner = place.grown(-GAP);
         let stroke = Curve::straight(
             Point::new(inner.left, inner.bottom()),
             Point::new(inner.right(), inner.top),
         );
         [
-            Mark::stamp(self.entry_glyph(place, entry, &tray.columns), place.center()).faded(OVERWRITTEN_OPACITY),
+            Mark::stamp(Glyph::Entry(chip), place.center()).faded(OVERWRITTEN_OPACITY),
             Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))),
             Mark::curve(stroke, Pen::new(BAD, 1.2)).faded(OVERWRITTEN_OPACITY),
         ]

@@ -68,6 +68,21 @@ impl Picture {
         chip
     }
 
+    /// Leaves a no-op's chip only its term, if the layers ask for that. The chip keeps its size, so nothing moves when the
+    /// label comes back.
+    pub(super) fn quieted(&self, mut chip: Chip, entry: &EntryView) -> Chip {
+        if let Some(&(_, font)) = chip.lines.first()
+            && entry.is_no_op()
+            && self.layers.has(Layer::QuietNoOps)
+        {
+            let font = Font::regular(font.size() - 1.0);
+            let wordings = [ring::term(entry.term), words::term_in_short(entry.term)];
+            let term = font.fitting(wordings.map(|wording| self.localize(&wording)), chip.width() - PADDING);
+            chip.lines = Vec::from_iter(self.layers.has(Layer::Terms).then_some((term, font)));
+        }
+        chip
+    }
+
     /// An entry's lines of text, before they are shortened. An entry without a label shows its term instead.
     fn chip_lines(&self, entry: &EntryView, detail: Detail, shows_term: bool) -> Vec<(String, Font)> {
         let metrics = detail.metrics();
@@ -122,7 +137,10 @@ impl Picture {
         } else {
             self.ring.detail.clamp(Detail::Small, Detail::Compact)
         };
-        let mut chip = self.chip(entry, detail, false, detail.metrics().card_width / 2.0);
+        let mut chip = self.quieted(
+            self.chip(entry, detail, false, detail.metrics().card_width / 2.0),
+            entry,
+        );
         chip.is_stack = count > 1;
         match chip.lines[..] {
             [] => chip.size = WORDLESS_SIZE.map(tenths),
@@ -151,6 +169,7 @@ impl Picture {
             }
             (Some(_), _) => self.localize(&words::the_change()),
             (None, "") => self.localize(&words::entry(index)),
+            (None, NO_OP_LABEL) if self.layers.has(Layer::QuietNoOps) => self.localize(&words::entry(index)),
             (None, NO_OP_LABEL) => self.localize(&controls::no_op()),
             (None, label) => self.write_name(label),
         }

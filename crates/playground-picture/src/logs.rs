@@ -164,7 +164,11 @@ impl Picture {
                 marks.push(placeholder(slot));
                 continue;
             };
-            let glyph = self.entry_glyph(slot, entry, columns);
+            let mut chip = self.slot_chip(slot, entry, columns);
+            if !subject.labels_no_op(*server, index) {
+                chip = self.quieted(chip, entry);
+            }
+            let glyph = Glyph::Entry(chip);
             let mark = match received {
                 Some((first, progress)) if index >= first => {
                     let at = self.slide_start(*server, slot).toward(slot.center(), progress);

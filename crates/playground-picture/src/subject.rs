@@ -3,7 +3,8 @@
 //! A line is about an entry that it names, highlights or compares, or that changes under it. If there is no such entry,
 //! it is about the whole log of each server that it names.
 
-use playground_model::{Actor, EntryView, Focus, Highlight, Scene, Target, prose};
+use playground_model::{Actor, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
+use playground_text::controls;
 
 use super::Picture;
 
@@ -17,27 +18,38 @@ pub(super) struct Subject<'a> {
     pointed: Highlight,
     /// The current line; empty if there is none.
     line: String,
+    names_no_ops: bool,
+    selection: Selection,
 }
 
 impl Picture {
     pub(super) fn subject<'a>(&self, scene: &'a Scene) -> Subject<'a> {
         let current = scene.subtitle.as_ref().filter(|subtitle| !subtitle.is_past);
+        let line = current
+            .map(|subtitle| self.localize(&subtitle.text))
+            .unwrap_or_default();
         Subject {
+            names_no_ops: line.contains(&self.localize(&controls::no_op())),
+            selection: scene.selection,
+            line,
             focus: scene.focus().filter(|focus| focus.entries.is_some()),
             pointed: self.pointed_at(scene),
-            line: current
-                .map(|subtitle| self.localize(&subtitle.text))
-                .unwrap_or_default(),
         }
     }
 }
 
 impl Subject<'_> {
+    /// Whether a no-op keeps its label under [`Layer::QuietNoOps`](playground_model::Layer::QuietNoOps).
+    pub(super) fn labels_no_op(&self, server: u64, index: u64) -> bool {
+        let is_selected = matches!(self.selection, Selection::Entry { index: selected, .. } if selected == index);
+        self.names_no_ops || is_selected || self.pointed.covers(server, index)
+    }
+
     pub(super) fn entry_opacity(&self, server: u64, index: u64, entry: &EntryView) -> f64 {
         let Some((focus, entries)) = self.focus.and_then(|focus| Some((focus, focus.entries.as_ref()?))) else {
             return 1.0;
         };
-        let is_named = !entry.label.is_empty() && prose::names(&self.line, &entry.label);
+        let is_named = self.names(entry);
         let is_entry = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
         let is_about_entries =
             self.line.contains('=') || focus.targets.targets().chain(entries.targets()).any(is_entry);
@@ -52,14 +64,20 @@ impl Subject<'_> {
     /// The opacity of a server's tally and note. One that counts a write which the line names stays too.
     pub(super) fn card_opacity(&self, scene: &Scene, server: u64) -> f64 {
         let mut copies = scene.activity.copies.iter().chain(&scene.activity.commits);
-        let counts_subject = copies.any(|copies| {
-            let is_named = |entry: &EntryView| !entry.label.is_empty() && prose::names(&self.line, &entry.label);
-            copies.leader == server && copies.entry.as_ref().is_some_and(is_named)
-        });
+        let counts_subject =
+            copies.any(|copies| copies.leader == server && copies.entry.iter().any(|entry| self.names(entry)));
         if self.is_about(server) || counts_subject {
             1.0
         } else {
             CARD_OPACITY
+        }
+    }
+
+    fn names(&self, entry: &EntryView) -> bool {
+        if entry.is_no_op() {
+            self.names_no_ops
+        } else {
+            !entry.label.is_empty() && prose::names(&self.line, &entry.label)
         }
     }
 

@@ -256,6 +256,7 @@ impl Picture {
     fn draw_entries(&self, scene: &Scene, row: &Row, grid: &Grid, has_large_labels: bool, marks: &mut Vec<Mark>) {
         let Row { log, top, .. } = *row;
         let omissions = scene.presentation().omissions;
+        let subject = self.subject(scene);
         for &index in &grid.indexes {
             if omissions.hides_entry(log, index) {
                 continue;
@@ -264,6 +265,9 @@ impl Picture {
                 continue;
             };
             let mut chip = self.table_chip(scene, &entry, cell.width);
+            if !subject.labels_no_op(log.server, index) {
+                chip = self.quieted(chip, &entry);
+            }
             if has_large_labels {
                 chip.size = [grid.column_width - LARGE_CELL_GAP, cell.height].map(tenths);
                 for (_, font) in &mut chip.lines {

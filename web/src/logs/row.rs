@@ -11,7 +11,7 @@
 use playground_text::{Text, logs, sequence};
 use raft_playground::model::table::{Omissions, Pointer, TableStyle};
 use raft_playground::model::{
-    Comparison, Highlight, Layer, LogEntry, LogRow, Role, Selection, ServerView, Target, prose,
+    Comparison, Highlight, Layer, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target, prose,
 };
 use raft_playground::palette::term_class;
 use raft_playground::session::Action;
@@ -33,6 +33,7 @@ struct RowProps {
     hidden_columns: Vec<u64>,
     /// Whether an entry that is not on disk yet looks different.
     shows_disks: bool,
+    has_quiet_no_ops: bool,
     crashes_server: bool,
     role: Role,
     name: Text,
@@ -75,6 +76,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         omissions: props.omissions,
         hidden_columns: hidden_columns.to_vec(),
         shows_disks: props.layers.has(Layer::Details),
+        has_quiet_no_ops: props.layers.has(Layer::QuietNoOps),
         crashes_server: props.crashes_servers,
         role: server.role,
         name: server.name.clone(),
@@ -303,11 +305,13 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let is_tab_stop = index == props.selected_index.unwrap_or_else(|| row.last_index());
     let on_click = props.ui.click(Action::Select(Selection::Entry { server, index, term }));
 
+    let is_asked_for = props.pointed_index == Some(index) || props.highlight.covers(server, index);
+    let is_quiet = props.has_quiet_no_ops && &*entry.label == NO_OP_LABEL && !is_asked_for;
     let title = entry_tooltip(entry, index, differs, props);
     let tabindex = if is_tab_stop { "0" } else { "-1" };
     html! {
         <button {class} {tabindex} {title} onclick={on_click}>
-            { label::view(entry, locale) }
+            if !is_quiet { { label::view(entry, locale) } }
             if term > 0 { <small class="of-term">{ term }</small> }
         </button>
     }

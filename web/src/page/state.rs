@@ -70,7 +70,7 @@ impl Appearance {
             requested: options.presentation,
             has_countdowns: None,
             show: options.presentation.show.unwrap_or(PartSet::ARTICLE),
-            layers: options.presentation.layers.unwrap_or(Layers::DEFAULT),
+            layers: options.presentation.layers.unwrap_or(Layers::FREE_PLAY),
             omissions: Omissions::default(),
             chosen_picture: None,
             replacement: None,
@@ -158,7 +158,7 @@ impl Appearance {
         let layers = look
             .and_then(|look| look.layers)
             .or(wanted.layers)
-            .unwrap_or(Layers::DEFAULT);
+            .unwrap_or_else(|| scene.default_layers());
 
         self.omissions = look.and_then(|look| look.omissions).unwrap_or(wanted.omissions);
         self.layers = self

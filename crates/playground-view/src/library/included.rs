@@ -7,13 +7,13 @@
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use playground_model::Cast;
-use playground_model::example::{Chapter, Example, Stop};
+use playground_model::example::{Chapter, Example, Stop, TOUR};
 use playground_model::exercise::Exercise;
 use playground_model::library::Library;
 use playground_model::rules::rule_texts;
 use playground_model::sequence_options::SequenceOptions;
-use playground_text::{Lang, Translation, examples as words};
+use playground_model::{Cast, Layer, Layers};
+use playground_text::{Lang, Translation, controls, examples as words};
 use raft_core::Rule;
 use raft_scenario::included::{CHAPTERS, Included, SYNONYMS};
 use raft_scenario::{Play, Scenario};
@@ -135,14 +135,31 @@ fn example_per_language(included: &Included) -> ExamplePerLanguage {
         Some(rule) if scenario.puzzle.is_none() => Some(Twin::play(*rule, &scenario, &history)),
         _ => None,
     };
-    Lang::ALL.map(|lang| {
-        let mut example = history.to_example(&scenario, lang);
+    let mut examples = Lang::ALL.map(|lang| history.to_example(&scenario, lang));
+    // The tour explains no-ops in a note of its own.
+    let is_about_no_ops = included.name == TOUR || mentions_no_ops(&examples[Lang::En.index()]);
+    for (example, lang) in examples.iter_mut().zip(Lang::ALL) {
         example.id = included.name.into();
-        if let Some(twin) = &twin {
-            twin.add_to(&mut example, lang);
+        if !is_about_no_ops {
+            let layers = example.presentation.layers.get_or_insert(Layers::DEFAULT);
+            *layers = layers.with(Layer::QuietNoOps);
         }
-        example
-    })
+        if let Some(twin) = &twin {
+            twin.add_to(example, lang);
+        }
+    }
+    examples
+}
+
+/// Whether a caption or a line has the word that the reader would look for in the logs.
+fn mentions_no_ops(example: &Example) -> bool {
+    let word = controls::no_op().text(Lang::En);
+    let lines = example.stops.iter().flat_map(|stop| &stop.outline.narration);
+    let captions = example.stops.iter().map(|stop| &stop.text);
+    lines
+        .map(|line| &line.text)
+        .chain(captions)
+        .any(|text| text.contains(&word))
 }
 
 struct PlayedScenario {
