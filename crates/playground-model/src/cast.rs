@@ -36,7 +36,7 @@ pub struct Cast {
     pub symbols_by_stop: Vec<Vec<Symbol>>,
 }
 
-/// A symbol that the picture's legend can explain. Symbols that appear together are listed in this order.
+/// A mark without words of its own, which the picture's key can explain. Symbols that appear together are listed in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Symbol {
     Committed,
@@ -46,62 +46,50 @@ pub enum Symbol {
     Differs,
     /// An entry on a crashed server's disk.
     Kept,
-    NoOp,
     Timer,
     Heartbeat,
     VoteRequest,
     Vote,
-    NoVote,
     PreVote,
     /// A follower's acknowledgment.
     Stored,
-    Rejected,
-    TakeOver,
-    Snapshot,
     Lost,
     SlowLink,
     /// A link whose own settings make it faster, or less reliable.
     AlteredLink,
-    /// A count of votes or replicas toward a majority.
-    Tally,
 }
 
 impl Symbol {
     /// The symbols of a cluster whose future is not known.
-    pub const USUAL: [Symbol; 9] = [
+    pub const USUAL: [Symbol; 7] = [
         Symbol::Committed,
         Symbol::Uncommitted,
-        Symbol::NoOp,
         Symbol::Timer,
         Symbol::Heartbeat,
         Symbol::VoteRequest,
         Symbol::Vote,
-        Symbol::NoVote,
         Symbol::Stored,
     ];
 
-    /// What a crowded key leaves out, in this order. These have words nearby, or are rarely what a story is about.
+    /// What a crowded key leaves out, in this order. These are rarely what a story is about.
     pub const DISPENSABLE: [Symbol; 5] = [
-        Symbol::Tally,
-        Symbol::NoOp,
         Symbol::Lost,
         Symbol::NotDurable,
         Symbol::Timer,
+        Symbol::Heartbeat,
+        Symbol::Stored,
     ];
 
-    /// The symbol for a message that is not routine. Entries and clients' messages have labels instead.
+    /// The symbol for a message that can be drawn without words. A refusal has them whenever the reader has time for it.
     pub fn of_message(kind: MessageKind) -> Option<Symbol> {
         use MessageKind as M;
         Some(match kind {
             M::Heartbeat => Symbol::Heartbeat,
             M::VoteRequest => Symbol::VoteRequest,
             M::VoteGranted => Symbol::Vote,
-            M::VoteDenied => Symbol::NoVote,
             M::PreVoteRequest | M::PreVoteGranted | M::PreVoteDenied => Symbol::PreVote,
             M::Accepted | M::SnapshotReceived => Symbol::Stored,
-            M::Rejected => Symbol::Rejected,
-            M::TimeoutNow => Symbol::TakeOver,
-            M::Snapshot => Symbol::Snapshot,
+            M::VoteDenied | M::Rejected | M::TimeoutNow | M::Snapshot => return None,
             M::Entries(_) | M::Request | M::Answer | M::RequestRejected => return None,
         })
     }

@@ -5,8 +5,8 @@
 //! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. Items flow
 //! into centered rows, like words in a paragraph.
 
-use playground_model::{EntryState, Layer, Layers, LogRow, MessageKind, Scene, Symbol, VoteState};
-use playground_text::{Lang, Text, logs, picture as words};
+use playground_model::{EntryState, Layer, Layers, LogRow, MessageKind, Scene, Symbol};
+use playground_text::{Lang, Text, picture as words};
 
 use super::entry::Chip;
 use super::footer::key_area;
@@ -16,7 +16,7 @@ use super::message_glyphs::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use super::{Mark, Picture};
 use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
-use crate::palette::{INK, MUTED, NO_TERM, TermColor, WIRE, term_color};
+use crate::palette::{MUTED, NO_TERM, TermColor, WIRE, term_color};
 
 /// The space after each sign of an item, and between items.
 const GAP: f64 = 4.0;
@@ -27,8 +27,6 @@ const ENTRY_WIDTH: f64 = 15.0;
 const ENTRY_HEIGHT: f64 = 12.0;
 const LINK_SIZE: [f64; 2] = [16.0, 2.8];
 const LINK_CORNER_RADIUS: f64 = 1.4;
-const PIP_SIZE: f64 = 11.0;
-const MAJORITY_BAR_SIZE: [f64; 2] = [1.4, 13.0];
 const TIMER_SIZE: f64 = 13.0;
 const TIMER_RADIUS: f64 = 5.5;
 /// The share of a full circle that the sample timer shows.
@@ -149,13 +147,13 @@ impl Key {
     }
 
     fn build_item(&self, symbol: Symbol, font: Font) -> Item {
-        let mut glyphs = self.signs(symbol, font);
+        let mut glyphs = self.signs(symbol);
         glyphs.push(Glyph::plain_text(self.meaning(symbol).text(self.lang), font, MUTED));
         Item { symbol, glyphs }
     }
 
     /// The glyphs that come before a symbol's meaning.
-    fn signs(&self, symbol: Symbol, font: Font) -> Vec<Glyph> {
+    fn signs(&self, symbol: Symbol) -> Vec<Glyph> {
         let TermColor { line, fill } = term_color(self.term);
         let colors = [line, fill];
         let entry = |state| Chip {
@@ -165,7 +163,6 @@ impl Key {
         let kinds = message_kinds(symbol).iter();
         let mut glyphs: Vec<Glyph> = kinds.map(|&kind| self.message_sign(kind)).collect();
         match symbol {
-            Symbol::Tally => glyphs.extend(tally_signs()),
             Symbol::Committed => glyphs.push(Glyph::Entry(entry(EntryState::Committed))),
             Symbol::Uncommitted => glyphs.push(Glyph::Entry(entry(EntryState::Uncommitted))),
             Symbol::NotDurable => glyphs.push(Glyph::Entry(entry(EntryState::NotDurable))),
@@ -173,10 +170,6 @@ impl Key {
             Symbol::Differs => glyphs.push(Glyph::Entry(Chip {
                 differs: true,
                 ..entry(EntryState::Unknown)
-            })),
-            Symbol::NoOp => glyphs.push(Glyph::Entry(Chip {
-                colors,
-                ..Chip::no_op(font, self.lang)
             })),
             Symbol::SlowLink | Symbol::AlteredLink => glyphs.push(Glyph::Plate(Plate {
                 size: LINK_SIZE.map(tenths),
@@ -205,41 +198,19 @@ impl Key {
             Symbol::Uncommitted => words::key_uncommitted(),
             Symbol::NotDurable => words::key_not_durable(),
             Symbol::Lost => words::key_lost(),
-            Symbol::Snapshot => logs::snapshot(),
             Symbol::Kept => words::key_kept(),
             Symbol::Differs => words::key_differs(),
-            Symbol::NoOp => words::key_no_op(),
             Symbol::SlowLink => words::key_slow_link(),
             Symbol::AlteredLink => words::key_altered_link(),
             Symbol::Timer => words::key_timer(),
             Symbol::Heartbeat => words::key_heartbeat(),
             Symbol::VoteRequest => words::key_vote_request(),
             Symbol::Vote => words::vote(),
-            Symbol::NoVote => words::no_vote(),
             Symbol::PreVote => words::key_pre_vote(),
             Symbol::Stored if self.has_routine_replies => words::key_stored(),
             Symbol::Stored => words::ack(),
-            Symbol::Rejected => words::rejected(),
-            Symbol::Tally => words::key_tally(),
-            Symbol::TakeOver => words::take_over(),
         }
     }
-}
-
-/// A pip, and the bar that marks a majority.
-fn tally_signs() -> [Glyph; 2] {
-    let pip = Glyph::Pip {
-        state: VoteState::Granted,
-        size: tenths(PIP_SIZE),
-        color: NO_TERM.line,
-    };
-    let bar = Glyph::Plate(Plate {
-        size: MAJORITY_BAR_SIZE.map(tenths),
-        radius: tenths(0.0),
-        fill: Some(INK),
-        pen: None,
-    });
-    [pip, bar]
 }
 
 /// The term of the newest entry, whose color is sure to be in the picture.
@@ -257,11 +228,9 @@ fn can_appear(symbol: Symbol, scene: &Scene, layers: Layers) -> bool {
     let has_logs = layers.has(Layer::Logs) && scene.servers.len() <= SERVERS_MAX;
     match symbol {
         Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layer::Commits),
-        Symbol::NoOp => has_logs && !is_trace && !scene.cluster.shows_only_terms && !scene.hides_no_ops(),
         Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layer::Details),
         Symbol::Lost => layers.shows_losses(),
         Symbol::SlowLink | Symbol::AlteredLink => layers.has(Layer::Links),
-        Symbol::Tally => layers.has(Layer::Copies) || layers.has(Layer::PastVotes),
         Symbol::Timer => layers.has(Layer::Timers) && !is_trace,
         _ => message_kinds(symbol).iter().all(|&kind| layers.has(kind.layer())),
     }
@@ -299,12 +268,8 @@ fn message_kinds(symbol: Symbol) -> &'static [MessageKind] {
         Symbol::Heartbeat => &[M::Heartbeat],
         Symbol::VoteRequest => &[M::VoteRequest],
         Symbol::Vote => &[M::VoteGranted],
-        Symbol::NoVote => &[M::VoteDenied],
         Symbol::PreVote => &[M::PreVoteRequest, M::PreVoteGranted, M::PreVoteDenied],
         Symbol::Stored => &[M::Accepted],
-        Symbol::Rejected => &[M::Rejected],
-        Symbol::TakeOver => &[M::TimeoutNow],
-        Symbol::Snapshot => &[M::Snapshot],
         _ => &[],
     }
 }

@@ -122,8 +122,9 @@ impl Picture {
         boxes
     }
 
-    /// Whether the picture is too small or too busy to show words on a message. Log entries and clients' requests
-    /// are the last to lose their words, and so are the answers and refusals that the reader has time for.
+    /// Whether the picture is too small or too busy to show words on a message. Log entries, clients' requests
+    /// and rare messages are the last to lose their words, and so are the answers and refusals that the reader has time
+    /// for.
     fn is_sign(&self, scene: &Scene, message: &MessageView) -> bool {
         use MessageKind as M;
         let is_small = self.ring.detail < Detail::Compact;
@@ -142,7 +143,7 @@ impl Picture {
                 .is_none_or(|first| first.id == message.id)
         };
         match message.kind {
-            M::Entries(_) | M::Request => false,
+            M::Entries(_) | M::Request | M::Snapshot | M::TimeoutNow => false,
             M::Answer if is_in_focus() => false,
             kind if kind.is_refusal() && (is_in_focus() || !scene.playing) && is_first() => false,
             // These words can be spared, because the client displays the answer once it arrives.

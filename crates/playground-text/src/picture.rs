@@ -153,11 +153,9 @@ crate::texts! {
     election_timer = "election timer", "选举定时器";
     key_timer = "timer", "定时器";
     key_differs = "conflict", "冲突";
-    key_no_op = "empty entry", "不含命令";
     key_not_durable = "not on disk yet", "尚未落盘";
     key_vote_request = "vote request", "请求投票";
     key_pre_vote = "pre-vote, replies", "预投票及回复";
-    key_tally = "number needed", "所需数量";
     key_lost = "lost message", "丢失的消息";
     key_stored = "stored", "已存下";
     key_slow_link = "slow link", "慢链路";

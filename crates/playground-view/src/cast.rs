@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use playground_model::example::Stop;
-use playground_model::{Cargo, Cast, EffectKind, EntryState, EntryView, MessageView, NO_OP_LABEL, Role, Symbol};
+use playground_model::{Cargo, Cast, EffectKind, EntryState, EntryView, MessageView, Role, Symbol};
 use raft_core::NodeId;
 use raft_scenario::Play;
 use raft_sim::{Command, EventKind, Moment, Server, Timeline, World};
@@ -192,8 +192,6 @@ fn add_symbols(timeline: &Timeline, messages: &[MessageView], symbols: &mut BTre
             Cargo::Entry(_, entry) => add_entry_symbols(entry, symbols),
             // An acknowledgment that tells the leader nothing new.
             Cargo::NoNews => symbols.extend([Symbol::Heartbeat]),
-            // A message that only tells a server that it has been removed.
-            Cargo::Removal => symbols.extend([Symbol::Rejected]),
             _ => symbols.extend(Symbol::of_message(message.kind)),
         }
     }
@@ -210,12 +208,6 @@ fn add_symbols(timeline: &Timeline, messages: &[MessageView], symbols: &mut BTre
         add_entry_symbols(entry, symbols);
     }
     symbols.extend(link_symbol(world));
-
-    // Candidates show a tally of their votes, and leaders a tally of an entry's copies.
-    let has_tally = |server| !matches!(flight::role(server), Role::Follower | Role::Crashed);
-    if world.servers().iter().any(has_tally) {
-        symbols.insert(Symbol::Tally);
-    }
 }
 
 /// The symbol for the links that are drawn thick because they have their own settings, if there are any.
@@ -245,9 +237,6 @@ fn add_entry_symbols(entry: &EntryView, symbols: &mut BTreeSet<Symbol>) {
         EntryState::Kept | EntryState::Unknown => None,
     };
     symbols.extend(state);
-    if &*entry.label == NO_OP_LABEL {
-        symbols.insert(Symbol::NoOp);
-    }
     if entry.differs {
         symbols.insert(Symbol::Differs);
     }

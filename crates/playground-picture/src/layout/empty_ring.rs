@@ -8,6 +8,8 @@ const FOOTER_GAP: f64 = 2.0;
 
 /// The most footer rows for the key, the picture's legend.
 const KEY_ROWS_MAX: f64 = 2.0;
+/// From this width in pixels on, as on a laptop, the key has only one row.
+const ONE_ROW_WIDTH: f64 = 800.0;
 
 /// Lays out the frame and the footer at one size. The seats and everything around them are still to be placed.
 pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
@@ -54,7 +56,8 @@ fn count_key_rows(spec: &RingSpec, detail: Detail, width: f64) -> f64 {
     } else {
         with_symbols
     };
-    (key_width / width).ceil().min(KEY_ROWS_MAX)
+    let rows_max = if spec.width >= ONE_ROW_WIDTH { 1.0 } else { KEY_ROWS_MAX };
+    (key_width / width).ceil().min(rows_max)
 }
 
 /// The direction of each server from the hub. If `is_turned` is set, the first two servers straddle the top.
