@@ -160,6 +160,11 @@ pub enum EffectKind {
     Elected,
     /// The server refused a request from a client or an administrator.
     Refused,
+    /// The server's clock was set forward, or back if this is negative.
+    ClockJumped {
+        by_us: i64,
+    },
+    DiskErased,
     InstalledSnapshot,
     /// The server took a snapshot on command.
     TookSnapshot,

@@ -36,7 +36,8 @@ pub struct Cast {
     pub symbols_by_stop: Vec<Vec<Symbol>>,
 }
 
-/// A mark without words of its own, which the picture's key can explain. Symbols that appear together are listed in this order.
+/// A mark without words of its own, which the picture's key can explain. Symbols that appear together are listed in
+/// this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Symbol {
     Committed,
@@ -80,7 +81,8 @@ impl Symbol {
         Symbol::Stored,
     ];
 
-    /// The symbol for a message that can be drawn without words. A refusal has them whenever the reader has time for it.
+    /// The symbol for a message that can be drawn without words. A refusal has them whenever the reader has time for
+    /// it.
     pub fn of_message(kind: MessageKind) -> Option<Symbol> {
         use MessageKind as M;
         Some(match kind {

@@ -16,6 +16,7 @@ impl ServerView {
                 DiskState::Normal => None,
                 DiskState::Slow => Some(ring::disk_slow()),
                 DiskState::Stalled => Some(ring::disk_stalled()),
+                DiskState::Failed => Some(ring::disk_failed()),
             },
             self.clock(),
         ];

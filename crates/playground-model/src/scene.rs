@@ -195,7 +195,8 @@ impl Scene {
             .unwrap_or_default()
     }
 
-    /// The layers to use if nobody asks for others. A script keeps the labels of its no-ops, unless it has given them up.
+    /// The layers to use if nobody asks for others. A script keeps the labels of its no-ops, unless it has given them
+    /// up.
     pub fn default_layers(&self) -> Layers {
         let is_quiet = match &self.example {
             Some(open) => open

@@ -44,6 +44,8 @@ pub struct ServerView {
     pub is_isolated: bool,
     /// How fast the server's clock runs, in parts per million; negative if it runs slow.
     pub drift_ppm: i64,
+    /// The shortest and the longest election timeout, if the server has its own.
+    pub own_timeout_us: Option<(u64, u64)>,
     pub disk: DiskState,
     /// The server that this leader is transferring leadership to.
     pub transferring_to: Option<u64>,
@@ -183,4 +185,6 @@ pub enum DiskState {
     Slow,
     /// No write becomes durable.
     Stalled,
+    /// A write has failed, which has stopped the server.
+    Failed,
 }

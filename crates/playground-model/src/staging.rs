@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use playground_text::Text;
+
 use super::{Comparison, Effect, EffectKind, MessageView};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -10,6 +12,8 @@ pub struct Staging {
     pub messages: Vec<(MessageView, Share)>,
     /// The servers that are about to be timed out, with how much of their remaining time is still drawn.
     pub timers: Vec<(u64, Share)>,
+    /// An operator's request, with the server that it goes to and how far it has come.
+    pub request: Option<(Text, u64, Share)>,
     /// At most one of them is shown at each receiver.
     pub comparisons: Vec<(Comparison, Phase)>,
     /// The cluster times at which the film rests, in order.
@@ -47,7 +51,10 @@ impl Share {
 
 impl Staging {
     pub fn is_moving(&self) -> bool {
-        !self.messages.is_empty() || !self.timers.is_empty() || self.shown_comparisons().next().is_some()
+        self.request.is_some()
+            || !self.messages.is_empty()
+            || !self.timers.is_empty()
+            || self.shown_comparisons().next().is_some()
     }
 
     /// What remains for a reader who prefers reduced motion: the comparisons, with everything in its place.

@@ -81,6 +81,7 @@ impl Layers {
         }
         if !self.has(Layer::Timers) {
             server.timer = None;
+            server.own_timeout_us = None;
         }
         // The tally of votes follows the candidate's title, so it needs the "roles" layer.
         let is_role_hidden = server.role != original.role;

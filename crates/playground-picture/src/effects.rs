@@ -193,7 +193,7 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
             role == Role::Leader && !server.violates_property && is_latest && layers.has(Layer::Commits)
         }
         EffectKind::Refused | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => role != Role::Crashed,
-        EffectKind::Overwritten { .. } => true,
+        EffectKind::ClockJumped { .. } | EffectKind::DiskErased | EffectKind::Overwritten { .. } => true,
         EffectKind::Received { .. } => entries_slide,
         // Hide a lost message's cross while another message is on the link, or it would seem to mark that one.
         EffectKind::Lost { from } => {

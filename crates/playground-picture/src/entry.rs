@@ -68,8 +68,8 @@ impl Picture {
         chip
     }
 
-    /// Leaves a no-op's chip only its term, if the layers ask for that. The chip keeps its size, so nothing moves when the
-    /// label comes back.
+    /// Leaves a no-op's chip only its term, if the layers ask for that. The chip keeps its size, so nothing moves when
+    /// the label comes back.
     pub(super) fn quieted(&self, mut chip: Chip, entry: &EntryView) -> Chip {
         if let Some(&(_, font)) = chip.lines.first()
             && entry.is_no_op()
@@ -111,7 +111,10 @@ impl Picture {
             label if entry.is_copy => vec![(label.to_owned(), Font::italic(metrics.entry.size()))],
             label => vec![(label.to_owned(), metrics.entry)],
         };
-        if shows_term && has_term {
+        // A retry must not look like a write that has run twice. Its color still shows its term.
+        if entry.is_copy {
+            lines.push((self.localize(&words::retried()), Font::regular(small.size() - 1.0)));
+        } else if shows_term && has_term {
             let term = match detail {
                 Detail::Full => ring::term(entry.term),
                 _ => words::term_in_short(entry.term),

@@ -40,6 +40,7 @@ mod messages;
 mod network;
 mod note;
 mod notes;
+mod operator;
 pub mod palette;
 mod paragraph;
 mod pips;
@@ -211,6 +212,7 @@ impl Picture {
         self.draw_timers(scene, clock, &mut marks);
         let flights = self.flights_avoiding(scene, &labels, clock);
         self.draw_flights(scene, &flights, &labels, clock, &mut marks);
+        self.draw_operators_request(scene, &mut marks);
         marks.extend(labels);
         marks
     }

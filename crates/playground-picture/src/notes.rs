@@ -10,9 +10,9 @@
 //! A [`Note`] has several wordings, from the longest to the shortest, so that it fits cards of different widths.
 
 use playground_model::{
-    EffectKind, Layer, Layers, Membership, Role, Scene, ServerView, TimerKind, VoteMark, VoteState,
+    DiskState, EffectKind, Layer, Layers, Membership, Role, Scene, ServerView, Target, TimerKind, VoteMark, VoteState,
 };
-use playground_text::{Text, picture as words, ring};
+use playground_text::{Text, controls, picture as words, ring};
 
 use super::counters::Counter;
 use super::glyph::Glyph;
@@ -90,7 +90,22 @@ impl Picture {
             return Some(Note::new(MUTED, [words::not_a_voter()]));
         }
         let countdown = self.shown_countdown(scene, server, clock);
-        countdown.map(|text| Note::new(MUTED, [text])).or(final_count)
+        let countdown = countdown.map(|text| Note::new(MUTED, [text]));
+        countdown
+            .or_else(|| self.own_timeout_note(scene, server))
+            .or(final_count)
+    }
+
+    /// An election timeout that differs from the cluster's, while the words point at its server.
+    fn own_timeout_note(&self, scene: &Scene, server: &ServerView) -> Option<Note> {
+        let (us_min, us_max) = server.own_timeout_us?;
+        let duration = if us_min == us_max {
+            controls::milliseconds(us_max)
+        } else {
+            words::duration_range(us_min, us_max)
+        };
+        let is_pointed_at = self.pointed_at(scene).has(Target::Server(server.id));
+        is_pointed_at.then(|| Note::new(INK, [words::own_timeout(duration.clone()), duration]))
     }
 
     /// Describes an event that has just happened to a server. Returns `None` if the event needs no words, or if the
@@ -107,6 +122,11 @@ impl Picture {
             EffectKind::TimedOut => timeout_note(server, counter)?,
             EffectKind::Elected if counter.is_none() || self.is_trace => Note::new(INK, [words::elected()]),
             EffectKind::Refused => Note::new(BAD, [words::refused()]),
+            &EffectKind::ClockJumped { by_us } if by_us < 0 => {
+                Note::new(INK, [words::clock_back(by_us.unsigned_abs())])
+            }
+            &EffectKind::ClockJumped { by_us } => Note::new(INK, [words::clock_ahead(by_us.unsigned_abs())]),
+            EffectKind::DiskErased => Note::new(BAD, [words::disk_erased()]),
             EffectKind::InstalledSnapshot => Note::new(INK, [words::installed_snapshot()]),
             EffectKind::TookSnapshot => Note::new(INK, [words::took_snapshot()]),
             EffectKind::Elected
@@ -148,6 +168,9 @@ fn timeout_note(server: &ServerView, counter: Option<&Counter>) -> Option<Note> 
 fn trouble_note(server: &ServerView) -> Option<Note> {
     if server.violates_property {
         return Some(Note::new(BAD, [ring::legend_accused(), words::accused_in_short()]));
+    }
+    if server.disk == DiskState::Failed {
+        return Some(Note::new(BAD, [ring::disk_failed()]));
     }
     if let Some(log) = server.log_after_crash
         && log.kept < log.had

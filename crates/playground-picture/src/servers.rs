@@ -292,13 +292,17 @@ fn badges(server: &ServerView) -> impl Iterator<Item = Badge> {
     let disk = match server.disk {
         DiskState::Normal => None,
         DiskState::Slow => Some(badge(DISK_BADGE, Icon::Disk, INK)),
-        DiskState::Stalled => Some(badge(DISK_BADGE, Icon::StalledDisk, BAD)),
+        DiskState::Stalled | DiskState::Failed => Some(badge(DISK_BADGE, Icon::StalledDisk, BAD)),
     };
     let all = [
         activity,
         (server.drift_ppm != 0).then_some(badge(CLOCK_BADGE, clock_icon, INK)),
         disk,
     ];
-    let shown = if server.role == Role::Crashed { [None; 3] } else { all };
+    let shown = match (server.role, server.disk) {
+        (Role::Crashed, DiskState::Failed) => [None, None, disk],
+        (Role::Crashed, _) => [None; 3],
+        _ => all,
+    };
     shown.into_iter().flatten()
 }

@@ -7,6 +7,8 @@ crate::texts! {
     term_word = "term", "任期";
     term_in_short(term) = "T{term}", "T{term}";
     entry(index) = "entry {index}", "条目 {index}";
+    /// Below a write that is already earlier in the log.
+    retried = "retry", "重试";
     has_and_behind(has, count) = "← has {has} {has|entry|entries}, {count} behind", "← 已有 {has} 条，落后 {count} 条";
     behind(count) = "← {count} {count|entry|entries} behind", "← 落后 {count} 个条目";
     behind_in_short(count) = "← {count} behind", "← 落后 {count}";
@@ -72,6 +74,10 @@ crate::texts! {
     no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} available, {needed} needed",
         "凑不齐多数派：{voters} 个投票成员中 {connected} 个可用，需要 {needed} 个";
 
+    // Timers.
+    own_timeout(duration: crate::Text) = "timeout: {duration}", "超时时间 {duration}";
+    duration_range(us_min, us_max) = "{us_min:ms}–{us_max:ms} ms", "{us_min:ms}–{us_max:ms} ms";
+
     // Effects.
     accused_in_short = "in a violation", "涉及违规";
     timed_out = "timed out", "超时";
@@ -79,6 +85,9 @@ crate::texts! {
     won(votes) = "won with {votes} {votes|vote|votes}", "以 {votes} 票当选";
     won_both = "won both majorities", "新旧配置均过半";
     refused = "refused a request", "拒绝了请求";
+    clock_back(us) = "clock −{us:ms} ms", "时钟回拨 {us:ms} ms";
+    clock_ahead(us) = "clock +{us:ms} ms", "时钟拨快 {us:ms} ms";
+    disk_erased = "disk erased", "磁盘已清空";
     installed_snapshot = "installed a snapshot", "已安装快照";
     took_snapshot = "took a snapshot", "已生成快照";
     overwritten(count) = "{count} {count|entry|entries} overwritten", "{count} 个条目被覆盖";

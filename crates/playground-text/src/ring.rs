@@ -37,6 +37,7 @@ crate::texts! {
     clock_slow(percent) = "clock −{percent}%", "时钟慢 {percent}%";
     disk_slow = "slow disk", "磁盘慢";
     disk_stalled = "disk stalled", "磁盘卡住";
+    disk_failed = "disk failed", "写盘失败";
     voted_for(candidate) = "voted for {candidate:name}", "投票给 {candidate:name}";
     term_not_on_disk = "term not on disk", "任期未落盘";
     vote_not_on_disk = "vote not on disk", "选票未落盘";

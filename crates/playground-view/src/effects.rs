@@ -6,7 +6,7 @@
 use playground_model::activity::{ROUTINE_EFFECTS, calmed};
 use playground_model::{Effect, EffectKind, EntryState, TAIL_ENTRIES};
 use raft_core::{Log, NodeId, Reason};
-use raft_sim::{Event, EventKind, Timeline, kv};
+use raft_sim::{Command, Event, EventKind, Timeline, kv};
 
 use super::tails::entry_view;
 
@@ -56,7 +56,10 @@ fn is_superseded(effect: &Effect, events: &[Event]) -> bool {
 }
 
 fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Option<Effect> {
-    let server = event.server?;
+    let server = match &event.kind {
+        EventKind::Commanded(command) => command.server().filter(|&id| timeline.world().server(id).is_some())?,
+        _ => event.server?,
+    };
     let kind = effect_kind(timeline, event, server, known)?;
     Some(Effect {
         at_us: event.at.0,
@@ -70,6 +73,8 @@ fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Opti
 fn effect_kind(timeline: &Timeline, event: &Event, server: NodeId, known: &[Effect]) -> Option<EffectKind> {
     let kind = match event.kind {
         EventKind::Refused { .. } | EventKind::ReadRefused { .. } => EffectKind::Refused,
+        EventKind::Commanded(Command::SetClock { by_us, .. }) => EffectKind::ClockJumped { by_us },
+        EventKind::Commanded(Command::EraseDisk { .. }) => EffectKind::DiskErased,
         EventKind::Because(Reason::SnapshotInstalled { .. }) => EffectKind::InstalledSnapshot,
         // Only a snapshot that the user asked for gets an effect.
         EventKind::Because(Reason::Compacted { .. }) => match timeline.event(event.cause?)?.kind {

@@ -85,7 +85,23 @@ pub(super) fn members_for(world: &World, server: &Server) -> Configuration {
     {
         return std::cmp::min_by_key(own, committed, rank);
     }
-    current
+    match members_counting_its_vote(world, server) {
+        Some(members) if own.is_voter(server.id()) && !current.is_voter(server.id()) => members.clone(),
+        _ => current,
+    }
+}
+
+/// The members according to the candidate or leader of the latest term that a server has voted for, if that vote
+/// counts.
+fn members_counting_its_vote<'a>(world: &'a World, server: &Server) -> Option<&'a Configuration> {
+    let voter = server.node()?;
+    let chosen = world.node_of(voter.voted_for().filter(|&id| id != server.id())?)?;
+    let is_latest = world
+        .running_nodes()
+        .all(|node| node.current_term() <= voter.current_term());
+    let is_counting = chosen.current_term() == voter.current_term()
+        && (chosen.candidate_state().is_some() || chosen.leader_state().is_some());
+    Some(chosen.configuration()).filter(|members| is_latest && is_counting && members.is_voter(server.id()))
 }
 
 /// What a server is in a configuration, from lowest to highest.

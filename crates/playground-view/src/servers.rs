@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use playground_model::{DiskState, Electorate, LogAfterCrash, Membership, Role, ServerView, Timer, TimerKind};
 use playground_text::story;
-use raft_core::{Node, NodeId, Role as CoreRole};
+use raft_core::{Node, NodeId, Role as CoreRole, Settings};
 use raft_sim::{World, kv};
 
 use super::majorities::{electorate, members_for};
@@ -76,9 +76,14 @@ fn running_view(
         commit_index: node.commit_index().0,
         log_after_crash: None,
         paused: server.is_paused(),
+        own_timeout_us: Some(timeout_us(node.settings())).filter(|&own| own != timeout_us(world.settings())),
         transferring_to: node.leader_state().and_then(|leader| Some(leader.transfer?.to.0)),
         ..common_fields(world, server)
     }
+}
+
+fn timeout_us(settings: &Settings) -> (u64, u64) {
+    (settings.election_timeout_us_min, settings.election_timeout_us_max)
 }
 
 /// The one timer that the ring shows for a server. A server that neither votes nor leads shows none.
@@ -127,7 +132,10 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         membership: Membership::of(id, &configuration),
         is_isolated: is_isolated(world, id),
         drift_ppm: server.clock().drift_ppm(),
-        disk: if server.disk().is_stalled() {
+        own_timeout_us: None,
+        disk: if server.node().is_none() && server.crash().is_some_and(|crash| crash.is_disk_failure) {
+            DiskState::Failed
+        } else if server.disk().is_stalled() {
             DiskState::Stalled
         } else if server.disk().config().write_us_max > world.config().disk.write_us_max {
             DiskState::Slow

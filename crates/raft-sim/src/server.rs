@@ -66,12 +66,14 @@ pub(crate) struct NodeTimer {
 }
 
 /// What a crash does to the disk write in progress.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum InterruptedWrite {
     /// None of the write reaches the disk.
     Lost,
     /// The first part of the write reaches the disk.
     Torn,
+    /// The write has failed, which is what stops the server.
+    Failed,
 }
 
 /// A client's write, and its position in the log.
@@ -109,6 +111,8 @@ pub struct Crash {
     pub lost_term: Option<Term>,
     /// The vote in that term, if it is not on disk.
     pub lost_vote: Option<NodeId>,
+    /// Whether the server stopped because a write to its disk failed.
+    pub is_disk_failure: bool,
 }
 
 /// An election that a server won, with the members and the rules of that moment.
@@ -169,7 +173,7 @@ impl Server {
         let running = self.running.take().expect("only a running server can crash");
         let last_torn_entry = match write {
             InterruptedWrite::Torn => self.disk.tear_write(),
-            InterruptedWrite::Lost => None,
+            InterruptedWrite::Lost | InterruptedWrite::Failed => None,
         };
         self.disk.crash();
 
@@ -183,6 +187,7 @@ impl Server {
             on_disk: self.disk.stable().log.last_index(),
             lost_term,
             lost_vote,
+            is_disk_failure: write == InterruptedWrite::Failed,
         };
         self.crash = Some(crash);
         self.lost_state = Some(Arc::new((running.node.commit_index(), running.state)));

@@ -8,7 +8,7 @@
 //! Three kinds of emphasis have their own CSS classes: `asked` for the entry that the user has selected, `lit` for the
 //! column that the user points at, and `spot` or `spot-column` for what an author highlights.
 
-use playground_text::{Text, logs, sequence};
+use playground_text::{Text, logs, picture, sequence};
 use raft_playground::model::table::{Omissions, Pointer, TableStyle};
 use raft_playground::model::{
     Comparison, Highlight, Layer, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target, prose,
@@ -34,6 +34,7 @@ struct RowProps {
     /// Whether an entry that is not on disk yet looks different.
     shows_disks: bool,
     has_quiet_no_ops: bool,
+    is_terms_only: bool,
     crashes_server: bool,
     role: Role,
     name: Text,
@@ -77,6 +78,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         hidden_columns: hidden_columns.to_vec(),
         shows_disks: props.layers.has(Layer::Details),
         has_quiet_no_ops: props.layers.has(Layer::QuietNoOps),
+        is_terms_only: props.is_terms_only,
         crashes_server: props.crashes_servers,
         role: server.role,
         name: server.name.clone(),
@@ -312,7 +314,11 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     html! {
         <button {class} {tabindex} {title} onclick={on_click}>
             if !is_quiet { { label::view(entry, locale) } }
-            if term > 0 { <small class="of-term">{ term }</small> }
+            if entry.is_copy && !props.is_terms_only {
+                <small>{ picture::retried().text(locale) }</small>
+            } else if term > 0 {
+                <small class="of-term">{ term }</small>
+            }
         </button>
     }
 }

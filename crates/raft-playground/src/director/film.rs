@@ -72,8 +72,8 @@ struct Hold {
 #[derive(Clone, Debug)]
 struct TimedGesture {
     gesture: Gesture,
-    /// When it appears, which can be before it moves.
-    from_us: u64,
+    /// When it is drawn, which can be before and after it moves.
+    shown: Range<u64>,
     moves: Range<u64>,
 }
 
@@ -190,13 +190,8 @@ impl Film {
             rests_us: Rc::clone(&self.rests_us),
             ..Staging::default()
         };
-        for TimedGesture {
-            gesture,
-            from_us,
-            moves,
-        } in &self.gestures
-        {
-            if (*from_us..moves.end).contains(&real_us) {
+        for TimedGesture { gesture, shown, moves } in &self.gestures {
+            if shown.contains(&real_us) {
                 gesture.stage(real_us, moves, &mut staging);
             }
         }

@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use playground_model::{Layer, Layers, MessageView, Role, Share, Staging};
+use playground_model::{Actor, Layer, Layers, MessageView, Role, Share, Staging};
 use playground_picture::layout::share;
+use playground_text::Text;
+use playground_view::explain::happening::{Happening, What};
 use playground_view::{message_view, role};
 use raft_sim::{Command, Event, EventKind, MessageId, Moment, Timeline};
 
@@ -26,12 +28,15 @@ pub(super) enum GestureKind {
     Arrival { message: MessageView, resumed: Moment },
     /// A dropped message flies on, to where the network would have lost it.
     Loss { message: MessageView },
+    /// An operator's request comes to a server, and stays there until its line is over.
+    Request { text: Text, server: u64 },
 }
 
 impl Gesture {
     pub(super) fn is_visible(&self, layers: Layers) -> bool {
         layers.has(match &self.kind {
             GestureKind::Timeout { .. } => Layer::Timers,
+            GestureKind::Request { .. } => Layer::Requests,
             GestureKind::Arrival { message, .. } | GestureKind::Loss { message } => message.kind.layer(),
         })
     }
@@ -45,6 +50,10 @@ impl Gesture {
         let progress = share(real_us, during.start, during.end);
         let (message, start) = match &self.kind {
             GestureKind::Timeout { server } => return staging.timers.push((*server, Share::new(1.0 - progress))),
+            GestureKind::Request { text, server } => {
+                staging.request = Some((text.clone(), *server, Share::new(progress)));
+                return;
+            }
             GestureKind::Arrival { message, .. } => (message, WAITING_SHARE),
             GestureKind::Loss { message } => (message, share(self.moment.at.0, message.sent_us, message.ends_us())),
         };
@@ -83,8 +92,21 @@ impl GestureFinder {
     }
 
     /// Adds the step that has just been taken, which has these events.
-    pub(super) fn add_step(&mut self, timeline: &Timeline, events: &[Event]) {
+    pub(super) fn add_step(&mut self, timeline: &Timeline, events: &[Event], happening: Option<&Happening>) {
         let moment = timeline.moment();
+        if let Some(Happening {
+            what: What::IsAsked(text) | What::Refuses(text, _),
+            who,
+            ..
+        }) = happening
+            && let [Actor::Server(server)] = who[..]
+        {
+            let kind = GestureKind::Request {
+                text: text.clone(),
+                server,
+            };
+            self.gestures.push(Gesture { moment, kind });
+        }
         let kind = events.first().and_then(|event| match event.kind {
             EventKind::Commanded(Command::TimeOut { server }) => {
                 let has_election_timer =

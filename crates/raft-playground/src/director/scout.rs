@@ -84,12 +84,13 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
         let decision = arrivals.iter().find_map(|arrival| arrival.decision(&copy));
         decisions.extend(decision.filter(|decision| decision.interest != Interest::Routine));
         step_times_us.push(copy.world().now().0);
-        happenings.extend(narrator.happening(&copy));
+        let happening = narrator.happening(&copy);
         narrator.update(&copy);
         let events = copy.events();
         let events = &events[events.partition_point(|event| event.step < copy.world().steps())..];
         scout.add_step(&copy, events, &narrator);
-        finder.add_step(&copy, events);
+        finder.add_step(&copy, events, happening.as_ref());
+        happenings.extend(happening);
     }
 
     // A caption may be about a retry that is still on its way.

@@ -161,6 +161,7 @@ fn server_view(
         membership,
         is_isolated: is_isolated(run, state, usize::from(id.0)),
         drift_ppm: 0,
+        own_timeout_us: None,
         disk: DiskState::Normal,
         transferring_to: None,
         violates_property: violators.contains(&id),

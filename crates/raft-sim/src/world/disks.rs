@@ -41,7 +41,7 @@ impl World {
         }
         if server.disk.take_failure() {
             let failed = self.emit(Some(issued_by), Some(id), EventKind::WriteFailed { seq }, observer);
-            self.crash(id, InterruptedWrite::Lost, failed, observer);
+            self.crash(id, InterruptedWrite::Failed, failed, observer);
             return self.restart_liveness();
         }
 

@@ -19,9 +19,11 @@ pub(in crate::director) const NOTICE_US: u64 = 600_000;
 pub(in crate::director) const REST_US: u64 = 300_000;
 /// A result that the next action undoes is on screen for this long.
 const POSE_US: u64 = 700_000;
+/// An operator's request stays at its server for at most this long.
+const REQUEST_STAYS_US: u64 = 3_000_000;
 /// A passage stands still for no more poses and gestures than this.
 const STATIONS_MAX: usize = 24;
-/// How long a timer takes to run down, and a waiting message to arrive.
+/// How long a timer takes to run down, and a waiting message or a request to arrive.
 pub(in crate::director) const GESTURE_US: u64 = 1_200_000;
 
 /// A step at which the picture may have to wait, apart from the lines.
@@ -127,7 +129,7 @@ impl Film {
         let ends_us = || self.lines.iter().map(|line| line.end_us);
         let free_us = ends_us().rfind(|&us| us <= step_us).unwrap_or(0);
         let (from_us, moves) = match &gesture.kind {
-            GestureKind::Timeout { .. } => {
+            GestureKind::Timeout { .. } | GestureKind::Request { .. } => {
                 let from_us = free_us.max(step_us.saturating_sub(GESTURE_US));
                 (from_us, from_us..step_us)
             }
@@ -148,9 +150,16 @@ impl Film {
                 (step_us, step_us..self.real_us_at(lost).min(latest_us))
             }
         };
+        let until_us = match gesture.kind {
+            GestureKind::Request { .. } => {
+                let line_end_us = ends_us().find(|&us| us > step_us);
+                line_end_us.unwrap_or(step_us).min(step_us + REQUEST_STAYS_US)
+            }
+            _ => moves.end,
+        };
         TimedGesture {
             gesture,
-            from_us,
+            shown: from_us..until_us,
             moves,
         }
     }
@@ -201,7 +210,9 @@ impl Beat {
 /// In order.
 fn stations(beats: &[Beat], poses: &[Moment], gestures: &[Gesture]) -> VecDeque<(Moment, Station)> {
     let of_gestures = gestures.iter().filter_map(|gesture| match gesture.kind {
-        GestureKind::Timeout { .. } => Some((gesture.moment, Station::Before(Moment::default()))),
+        GestureKind::Timeout { .. } | GestureKind::Request { .. } => {
+            Some((gesture.moment, Station::Before(Moment::default())))
+        }
         GestureKind::Arrival { resumed, .. } => Some((gesture.moment, Station::Before(resumed))),
         GestureKind::Loss { .. } => None,
     });
