@@ -22,7 +22,10 @@ pub struct Decision {
 pub enum Interest {
     /// Only if the reader clicks its message.
     Routine,
-    /// Also if a line names the voter. Its log equals the candidate's, but another server's is newer.
+    /// Also if a line tells of this very step. A new server's empty log rejects the first request as a matter of
+    /// course.
+    IfTold,
+    /// Also if a line begins with the voter. Its log equals the candidate's, but another server's is newer.
     IfNamed,
     Notable,
 }
@@ -165,6 +168,9 @@ impl Arrival {
                 by: EntriesRejection::LowerTerm { theirs, .. },
                 ..
             } => (self.terms(theirs), Verdict::Fails),
+            Reason::EntriesRejected { .. } if self.last.index.0 == 0 => {
+                return Some((previous, Verdict::Fails, Interest::IfTold));
+            }
             Reason::EntriesRejected { .. } => (previous, Verdict::Fails),
             Reason::EntriesAccepted { .. } if self.message.term < self.term => {
                 (self.terms(self.message.term), Verdict::IsIgnored)

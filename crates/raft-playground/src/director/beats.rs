@@ -60,7 +60,7 @@ struct Draft {
     event: Moment,
     /// The last of its events.
     last: Moment,
-    /// The moments just after the happenings that a generated line tells.
+    /// The moments just after the happenings that it tells.
     moments: Vec<Moment>,
     /// When the motion that leads to the event begins.
     lead_us: u64,

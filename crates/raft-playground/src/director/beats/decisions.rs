@@ -1,5 +1,6 @@
 //! Chooses the decisions that are seen being made under a line.
 
+use std::cmp::Reverse;
 use std::mem::discriminant;
 
 use playground_model::{Actor, Check, Comparison, Focus, Layer, Layers, Target, Verdict};
@@ -8,7 +9,7 @@ use playground_view::explain::happening::{Happening, What};
 use raft_sim::Moment;
 
 use super::{Beat, Draft};
-use crate::director::cue::Footage;
+use crate::director::cue::{Footage, just_before};
 
 /// The picture waits for each comparison, so a line has no more than this many.
 const COMPARISONS_MAX: usize = 3;
@@ -26,26 +27,35 @@ pub(crate) struct ShownDecision {
 /// Gives a beat its decisions, and keeps their requests and replies from receding.
 pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Layers) {
     let Some(focus) = &mut beat.focus else { return };
-    let own = footage.happenings_between(draft.before, draft.last);
+    let stretch = footage.happenings_between(draft.before, draft.last).iter();
+    let own: Vec<&Happening> = stretch
+        .filter(|happening| draft.moments.contains(&happening.moment))
+        .collect();
     let mut meant: Vec<&Decision> = footage
         .decisions
         .iter()
         .filter(|decision| beat.from < decision.moment && decision.moment <= beat.rest)
         .filter(|decision| decision.comparison.is_visible(layers))
         .filter(|decision| {
-            if draft.is_authored {
-                involves(focus, decision, own)
-            } else {
-                draft.moments.contains(&decision.moment)
-            }
+            draft.moments.contains(&decision.moment) || (draft.is_authored && involves(focus, decision, &own))
         })
         .collect();
     let is_by_named = |decision: &&Decision| focus.names(Actor::Server(decision.comparison.receiver));
-    if meant.iter().any(is_by_named) {
+    let has_named_receivers = meant.iter().any(is_by_named);
+    if has_named_receivers {
         meant.retain(is_by_named);
     }
+    rank(&mut meant, footage);
+    if !has_named_receivers && let Some(&&first) = meant.first() {
+        // One receiver stands for all. Only a repair has several stages.
+        let is_stage = |decision: &Decision| matches!(decision.comparison.check, Check::PreviousEntry { .. });
+        meant.retain(|&other| {
+            *other == first
+                || (is_stage(&first) && is_stage(other) && other.comparison.receiver == first.comparison.receiver)
+        });
+    }
 
-    beat.decisions = distinct(&meant)
+    beat.decisions = distinct(meant)
         .into_iter()
         .map(|decision| ShownDecision {
             comparison: decision.comparison,
@@ -66,21 +76,31 @@ pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Lay
     }
 }
 
-/// Whether a written line is about a decision in its stretch. The decision must involve what the line highlights.
-/// Unless the line names both parties, it must also lead to one of the line's `own` happenings, if there are any.
-fn involves(focus: &Focus, decision: &Decision, own: &[Happening]) -> bool {
+/// Whether a written line is about a decision in its stretch. The decision must involve what the line highlights, and
+/// lead to one of the line's `own` happenings if there are any. Naming both parties can make up for the latter.
+fn involves(focus: &Focus, decision: &Decision, own: &[&Happening]) -> bool {
     let comparison = decision.comparison;
     let [names_sender, names_receiver] =
         [comparison.sender, comparison.receiver].map(|id| focus.names(Actor::Server(id)));
+    let first_server = focus
+        .targets
+        .targets()
+        .find(|target| matches!(target, Target::Server(_)));
+    let begins_with_receiver = first_server == Some(Target::Server(comparison.receiver));
     let is_on_entry = comparison
         .slot()
         .is_some_and(|index| focus.targets.has(Target::Index(index)));
     let is_highlighted = match decision.interest {
         Interest::Notable => names_sender || names_receiver || is_on_entry || focus.targets.targets().next().is_none(),
-        Interest::IfNamed | Interest::Routine => names_receiver,
+        Interest::IfNamed => begins_with_receiver,
+        Interest::IfTold | Interest::Routine => false,
+    };
+    let is_between_named = match comparison.check {
+        Check::Vote { .. } | Check::PreviousEntry { .. } => names_sender && begins_with_receiver,
+        Check::LastTerms { .. } | Check::Lengths { .. } | Check::Terms { .. } => names_sender && names_receiver,
     };
     let is_cause = own.is_empty() || own.iter().any(|happening| leads_to(decision, happening));
-    is_highlighted && (is_cause || (names_sender && names_receiver))
+    is_highlighted && (is_cause || is_between_named)
 }
 
 fn leads_to(decision: &Decision, happening: &Happening) -> bool {
@@ -90,7 +110,6 @@ fn leads_to(decision: &Decision, happening: &Happening) -> bool {
     let is_about_vote = comparison.kind.layer() == Layer::Elections;
     let is_refused = comparison.verdict == Verdict::Fails;
     match (&happening.what, comparison.check) {
-        _ if happening.moment == decision.moment => true,
         (victory, _) if victory.is_victory() => is_by_sender && is_about_vote && !is_refused,
         (What::Campaigns { .. } | What::AsksForPreVotes, _) => is_by_sender && is_about_vote,
         (What::StepsDown { .. } | What::AdoptsTerm { .. }, Check::Terms { .. }) => is_by_sender,
@@ -100,22 +119,27 @@ fn leads_to(decision: &Decision, happening: &Happening) -> bool {
     }
 }
 
-/// One decision for each result, in order. Where it can, it stays with one receiver, so that a repair is seen whole.
-fn distinct<'a>(decisions: &[&'a Decision]) -> Vec<&'a Decision> {
-    let results_at = |receiver: u64| {
-        let mut own: Vec<_> = decisions
+/// Sorts the decisions by receiver. First comes one that loses entries, and then the one with the most different
+/// results, so that a repair is seen whole.
+fn rank(decisions: &mut [&Decision], footage: &Footage) {
+    let all = decisions.to_vec();
+    decisions.sort_by_cached_key(|decision| {
+        let receiver = decision.comparison.receiver;
+        let mut own: Vec<_> = all
             .iter()
             .filter(|other| other.comparison.receiver == receiver)
             .collect();
+        let mut happenings = own
+            .iter()
+            .flat_map(|own| footage.happenings_between(just_before(own.moment), own.moment));
+        let loses_entries = happenings.any(Happening::deletes_entries);
         own.dedup_by(|one, other| have_same_result(&one.comparison, &other.comparison));
-        own.len().min(COMPARISONS_MAX)
-    };
-    let mut ranked = decisions.to_vec();
-    ranked.sort_by_cached_key(|decision| {
-        let receiver = decision.comparison.receiver;
-        (std::cmp::Reverse(results_at(receiver)), receiver)
+        (Reverse((loses_entries, own.len().min(COMPARISONS_MAX))), receiver)
     });
+}
 
+/// The first of the `ranked` decisions for each result, in the order in which they are made.
+fn distinct(ranked: Vec<&Decision>) -> Vec<&Decision> {
     let mut chosen: Vec<&Decision> = Vec::new();
     for decision in ranked {
         let is_new = chosen

@@ -146,6 +146,7 @@ fn add_happenings(draft: &mut Draft, shares: &[&Happening], footage: &Footage, l
         .map(|(_, happening)| *happening)
         .chain(shares.iter().copied())
         .collect();
+    draft.moments = meant.iter().map(|happening| happening.moment).collect();
     draft.focus.messages = (!meant.is_empty()).then(|| flights::related(&footage.flights, &meant).into());
 
     let of_happenings = meant.iter().flat_map(|happening| happening.targets());
@@ -159,7 +160,8 @@ fn add_happenings(draft: &mut Draft, shares: &[&Happening], footage: &Footage, l
     draft.focus.targets = targets.into_iter().collect();
 }
 
-/// The servers, clients and indexes in a text, as in "S1 sends entry 2 to C1". `own` is what happens under it.
+/// The servers, clients and indexes in a text, as in "S1 sends entry 2 to C1". The servers are in the text's order.
+/// `own` is what happens under it.
 fn named_targets(text: &str, own: &[Happening], locale: Locale) -> Vec<Target> {
     let text = prose::plain(text, locale.names).replace("条目", " entry ");
     let words: Vec<&str> = text
@@ -184,11 +186,14 @@ fn named_targets(text: &str, own: &[Happening], locale: Locale) -> Vec<Target> {
             text.contains(&*name)
         }
     };
-    let servers = (1..=Config::SERVERS_MAX).filter(is_named).map(Target::Server);
+    let mut servers: Vec<u64> = (1..=Config::SERVERS_MAX).filter(is_named).collect();
+    servers.sort_by_key(|&server| text.find(&*locale.names.of(server)));
     let clients = words.iter().filter_map(|word| word.strip_prefix('C')?.parse().ok());
     let entries = words.windows(2).filter(|pair| pair[0].eq_ignore_ascii_case("entry"));
     let indexes = entries.filter_map(|pair| pair[1].parse().ok());
     servers
+        .into_iter()
+        .map(Target::Server)
         .chain(clients.map(Target::Client))
         .chain(indexes.map(Target::Index))
         .collect()
