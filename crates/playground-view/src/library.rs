@@ -30,6 +30,9 @@ pub use included::library;
 #[cfg(not(target_family = "wasm"))]
 mod included;
 
+/// About as long as a message takes.
+const LEAD_IN_US: u64 = 10_000;
+
 /// Converts a played scenario into an example. `code` is its recording, positioned at the first stop, and `end`
 /// is the moment at which it ends. The ID, the twin and the outcomes are left empty for the caller to fill in.
 pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc<str>, lang: Lang) -> Example {
@@ -99,6 +102,12 @@ fn subject(play: &Play, stops: &[Stop]) -> Option<String> {
 fn plot_start(play: &Play, sequence: &SequenceOptions) -> Moment {
     let at = match play.narration.first() {
         Some(line) if line.moment.at.0 < sequence.from_us => play.plot_start.unwrap_or_default(),
+        // A first line that only sets the scene would have a frozen picture, so it gets the last messages before it.
+        Some(line)
+            if line.moment.at.0 == sequence.from_us && line.from == line.moment && sequence.from_step.is_none() =>
+        {
+            Instant(sequence.from_us.saturating_sub(LEAD_IN_US))
+        }
         _ => Instant(sequence.from_us),
     };
     let mut commands = play.recording.commands.iter().map(|&(moment, _)| moment);

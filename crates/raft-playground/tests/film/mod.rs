@@ -120,6 +120,9 @@ fn watch_examples(examples: impl Iterator<Item = Rc<Example>>, lang: Lang) -> (V
                     viewing.seconds, viewing.longest_wait
                 ));
             }
+            if step == 1 && viewing.frozen_seconds > 2.0 {
+                faults.push(format!("opens frozen for {:.1} s", viewing.frozen_seconds));
+            }
             problems.extend(faults.iter().map(|fault| format!("{} {step}: {fault}", example.id)));
             viewings.extend((viewing.seconds > 0.0).then_some(viewing));
             session.update(Action::NextStop);

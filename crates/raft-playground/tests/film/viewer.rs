@@ -21,6 +21,8 @@ pub(super) struct Viewing {
     /// How long the picture stood still, and how long it moved without a current line.
     pub(super) still_seconds: f64,
     pub(super) untold_seconds: f64,
+    /// How long it stood still at the beginning.
+    pub(super) frozen_seconds: f64,
     /// Each message with news whose whole flight was seen, in the order of arrival, and how long it moved.
     pub(super) flights: Vec<(MessageKind, f64)>,
     /// The kinds of the messages that were already under way.
@@ -95,6 +97,9 @@ pub(super) fn watch(player: &mut dyn Player, mut is_over: impl FnMut(&Scene, f64
     let mut scheduler = DrawScheduler::default();
     let mut scene = player.scene();
     viewing.begun.extend(scene.in_flight().map(|message| message.kind));
+    let opening = Rc::clone(&scene);
+    let [start_us, _] = player.time_us();
+    let mut is_frozen = true;
     let mut in_flight = BTreeMap::new();
     let mut contents = HashSet::new();
     let mut wait = 0.0;
@@ -111,6 +116,11 @@ pub(super) fn watch(player: &mut dyn Player, mut is_over: impl FnMut(&Scene, f64
         let [now_us, _] = player.time_us();
         if now_us > before_us {
             moving_seconds += FRAME_SECONDS;
+        }
+        let is_unchanged = now_us == start_us && scene.servers == opening.servers && scene.links == opening.links;
+        is_frozen &= is_unchanged && !scene.staging.is_moving();
+        if is_frozen {
+            viewing.frozen_seconds = viewing.seconds;
         }
         if now_us == before_us && scene.staging == last_staging {
             viewing.still_seconds += FRAME_SECONDS;

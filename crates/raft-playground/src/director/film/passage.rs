@@ -15,6 +15,8 @@ use crate::director::reading_time::reading_us;
 
 /// A line appears at least this long before its event, so that the eye can find the subject.
 pub(in crate::director) const NOTICE_US: u64 = 600_000;
+/// The picture stands still for no longer than this before an event.
+const WAIT_US_MAX: u64 = 1_600_000;
 /// The picture rests for at least this long at the end of a line.
 pub(in crate::director) const REST_US: u64 = 300_000;
 /// A result that the next action undoes is on screen for this long.
@@ -62,7 +64,7 @@ impl Film {
                 // If there is too little motion, most of the reading comes before the event.
                 let unused_us = read_us.saturating_sub(film.arrival_us(beat.rest) + beat.comparing_us() + REST_US);
                 let notice_us = (from_us + NOTICE_US).saturating_sub(film.arrival_us(beat.event));
-                film.hold(beat.from, notice_us.max(unused_us * 2 / 3));
+                film.hold(beat.from, notice_us.max(WAIT_US_MAX.min(unused_us * 2 / 3)));
             }
             film.hold_at_stations(&mut stations, beat.rest, from_us);
             let last_decision = beat.decisions.last().map_or(beat.event, |decision| decision.moment);
