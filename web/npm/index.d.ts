@@ -194,7 +194,8 @@ export type Layer =
   | "fields"
   | "waits"
   | "states"
-  | "disks";
+  | "disks"
+  | "quiet-no-ops";
 /** The Raft rules that can be turned off. */
 export type Rule =
   | "one-vote-per-term"
