@@ -52,8 +52,8 @@ pub struct Focus {
     pub targets: Highlight,
     /// The IDs of the messages that belong to the line. `None` if all of them may.
     pub messages: Option<Rc<[u64]>>,
-    /// The entries that change or are compared under the line. `None` if no log, tally or note should recede.
-    pub entries: Option<Highlight>,
+    /// The entries and servers that stay legible without being highlighted. `None` if no log, tally or note recedes.
+    pub context: Option<Highlight>,
 }
 
 impl Focus {
@@ -63,7 +63,7 @@ impl Focus {
         Focus {
             targets: self.targets.clone(),
             messages: None,
-            entries: None,
+            context: None,
         }
     }
 

@@ -38,15 +38,23 @@ impl Picture {
         } else {
             center.direction(hub)
         };
-        let (width, height) = glyph.size();
-        let to_edge = (width / inward.x.abs()).min(height / inward.y.abs()) / 2.0;
-        let end = self.ring.reach + ARROWHEAD_LENGTH + to_edge;
+        let bounds_at = |distance: f64| glyph.bounds(center + inward * distance);
+        let mut end = self.ring.reach;
+        while bounds_at(end).distance(center) < self.ring.reach + ARROWHEAD_LENGTH {
+            end += 1.0;
+        }
         let start = center.distance(hub).max(end + WAY_REACHES_MIN * self.ring.reach);
-        let at = center + inward * (start + (end - start) * share.get());
+        let bounds = bounds_at(start + (end - start) * share.get());
+
+        // The arrowhead is on the part of the capsule that is nearest to the server.
+        let radius = bounds.height / 2.0;
+        let at = bounds.center();
+        let nearest = Point::new(center.x.min(bounds.right() - radius).max(bounds.left + radius), at.y);
+        let direction = nearest.direction(center);
         marks.push(Mark::Triangle {
             corners: shape::arrowhead(
-                at - inward * (to_edge + ARROWHEAD_LENGTH),
-                inward * -1.0,
+                nearest + direction * (radius + ARROWHEAD_LENGTH),
+                direction,
                 ARROWHEAD_LENGTH,
             ),
             fill: INK,

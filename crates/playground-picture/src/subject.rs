@@ -32,7 +32,7 @@ impl Picture {
             names_no_ops: line.contains(&self.localize(&controls::no_op())),
             selection: scene.selection,
             line,
-            focus: scene.focus().filter(|focus| focus.entries.is_some()),
+            focus: scene.focus().filter(|focus| focus.context.is_some()),
             pointed: self.pointed_at(scene),
         }
     }
@@ -46,15 +46,16 @@ impl Subject<'_> {
     }
 
     pub(super) fn entry_opacity(&self, server: u64, index: u64, entry: &EntryView) -> f64 {
-        let Some((focus, entries)) = self.focus.and_then(|focus| Some((focus, focus.entries.as_ref()?))) else {
+        let Some((focus, context)) = self.focus.and_then(|focus| Some((focus, focus.context.as_ref()?))) else {
             return 1.0;
         };
-        let is_named = self.names(entry);
+        // Lines name a change of members in many ways.
+        let is_named = self.names(entry) || (entry.change.is_some() && !self.line.contains('='));
         let is_entry = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
         let is_about_entries =
-            self.line.contains('=') || focus.targets.targets().chain(entries.targets()).any(is_entry);
+            self.line.contains('=') || focus.targets.targets().chain(context.targets()).any(is_entry);
         let is_in_named_log = !is_about_entries && focus.names(Actor::Server(server));
-        if is_named || is_in_named_log || self.pointed.covers(server, index) || entries.covers(server, index) {
+        if is_named || is_in_named_log || self.pointed.covers(server, index) || context.covers(server, index) {
             1.0
         } else {
             ENTRY_OPACITY
@@ -90,7 +91,11 @@ impl Subject<'_> {
                 .targets
                 .targets()
                 .any(|target| matches!(target, Target::Server(_)));
-            names_no_server || self.pointed.targets().any(is_own)
+            let is_context = focus
+                .context
+                .as_ref()
+                .is_some_and(|context| context.has(Target::Server(server)));
+            names_no_server || is_context || self.pointed.targets().any(is_own)
         })
     }
 }

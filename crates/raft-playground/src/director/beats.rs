@@ -14,7 +14,7 @@ use std::ops::Range;
 use playground_model::example::Outline;
 use playground_model::{Focus, Layers, Target};
 use playground_text::{Locale, Text, beats as words};
-use playground_view::explain::happening::{Happening, Weight, What};
+use playground_view::explain::happening::{Happening, Load, Weight, What};
 use raft_sim::{Instant, Moment};
 
 use super::cue::{Footage, just_before};
@@ -88,7 +88,7 @@ pub(crate) fn of_passage(
         if !outline.leads_to_question {
             decisions::add(beat, draft, footage, layers);
         }
-        add_entries(beat, footage);
+        add_context(beat, footage);
     }
     // No moment is without a line. An author's lines stay the only ones.
     if let Some(first) = beats.first_mut() {
@@ -100,8 +100,8 @@ pub(crate) fn of_passage(
     beats
 }
 
-/// Lets everything recede under a line with a subject, except the entries that change or are compared in its stretch.
-fn add_entries(beat: &mut Beat, footage: &Footage) {
+/// Lets everything recede under a line with a subject, except what its stretch changes, compares or counts.
+fn add_context(beat: &mut Beat, footage: &Footage) {
     let Some(focus) = beat
         .focus
         .as_mut()
@@ -109,8 +109,9 @@ fn add_entries(beat: &mut Beat, footage: &Footage) {
     else {
         return;
     };
-    let stretch = footage.happenings_between(beat.from, beat.rest).iter();
+    let stretch = footage.happenings_between(beat.from, beat.rest);
     let changed = stretch
+        .iter()
         .filter(|happening| happening.weight() > Weight::Routine || happening.who.iter().any(|&who| focus.names(who)))
         .flat_map(|happening| &happening.entries)
         .map(|&entry| match entry {
@@ -118,7 +119,14 @@ fn add_entries(beat: &mut Beat, footage: &Footage) {
             other => other,
         });
     let compared = beat.decisions.iter().flat_map(|decision| decision.comparison.entries());
-    focus.entries = Some(changed.chain(compared).collect());
+    let is_counting = |happening: &&Happening| {
+        let is_request = matches!(happening.what, What::IsAsked(_) | What::Refuses(..));
+        is_request
+            || happening.what.is_victory()
+            || matches!(happening.what, What::Commits(Load::Writes | Load::Members))
+    };
+    let counting = stretch.iter().filter(is_counting).flat_map(Happening::targets);
+    focus.context = Some(changed.chain(compared).chain(counting).collect());
 }
 
 /// The beat for a time in which nothing gets a line; `None` unless time passes.
@@ -187,7 +195,7 @@ impl Draft {
             focus: Focus {
                 targets: joined.targets().collect(),
                 messages: Some(flights::related(&footage.flights, group).into()),
-                entries: None,
+                context: None,
             },
             weight: joined.weight(),
             before: footage.before_cause(first.moment),

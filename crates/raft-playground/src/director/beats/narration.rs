@@ -52,7 +52,7 @@ pub(super) fn drafts(footage: &Footage, narration: &[Narration], stop: Moment, l
             focus: Focus {
                 targets: named_targets(&line.text, own, locale).into_iter().collect(),
                 messages: None,
-                entries: None,
+                context: None,
             },
             weight: Weight::Essential,
             before,
