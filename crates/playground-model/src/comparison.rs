@@ -79,7 +79,8 @@ impl Comparison {
             Check::Terms { .. } => layers.has(Layer::Terms),
             _ => layers.has(Layer::Logs) && layers.has(Layer::Terms),
         };
-        shows_operands && (layers.has(self.kind.layer()) || layers.has(Layer::Verdicts))
+        let shows_message = layers.has(self.kind.layer()) || layers.has(Layer::Verdicts);
+        shows_operands && shows_message && !layers.has(Layer::NoComparisons)
     }
 
     /// The two sides, as in "term 1 < term 2": a long wording and a short one.
@@ -111,8 +112,7 @@ impl Comparison {
                 [words::voted_for_itself(), words::has_voted()]
             }
             Check::Vote { given_to, .. } => [ring::voted_for(given_to), words::has_voted()],
-            // A pre-vote is also refused for a term that the voter has already reached.
-            Check::Terms { theirs, mine } => terms(theirs, if theirs < mine { "<" } else { "≤" }, mine),
+            Check::Terms { theirs, mine } => terms(theirs, "<", mine),
         }
     }
 

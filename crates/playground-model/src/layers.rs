@@ -75,6 +75,8 @@ pub enum Layer {
     Disks,
     /// The results of comparisons, in a log table that cannot draw their messages. Authors cannot name it.
     Verdicts,
+    /// No comparisons at all, as in a sequence diagram. Authors cannot name it either.
+    NoComparisons,
     /// A no-op shows only its term, unless it is pointed at or selected.
     QuietNoOps,
 }
@@ -92,9 +94,10 @@ impl From<Layer> for Layers {
 impl Layers {
     pub const NONE: Layers = Layers(BitFlags::EMPTY);
     /// Everything but the layers that replace or remove something.
-    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values | Verdicts | QuietNoOps}));
+    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values | Verdicts | NoComparisons | QuietNoOps}));
     pub const DEFAULT: Layers = Layers::all_but(make_bitflags!(Layer::{
-        Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks | Verdicts | QuietNoOps
+        Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks
+            | Verdicts | NoComparisons | QuietNoOps
     }));
     pub const FREE_PLAY: Layers = Layers(Layers::DEFAULT.0.union_c(make_bitflags!(Layer::{QuietNoOps})));
     /// The moment at which a follower applies a write.

@@ -57,7 +57,8 @@ impl Staging {
             || self.shown_comparisons().next().is_some()
     }
 
-    /// What remains for a reader who prefers reduced motion: the comparisons, with everything in its place.
+    /// What remains for a reader who prefers reduced motion: the comparisons and the request, with everything in its
+    /// place.
     #[must_use]
     pub fn without_motion(self) -> Staging {
         let settled = |(comparison, phase)| match phase {
@@ -67,6 +68,7 @@ impl Staging {
         };
         Staging {
             comparisons: self.comparisons.into_iter().map(settled).collect(),
+            request: self.request.map(|(text, server, _)| (text, server, Share::WHOLE)),
             ..Staging::default()
         }
     }

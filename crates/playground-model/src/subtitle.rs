@@ -6,7 +6,7 @@ use std::rc::Rc;
 use playground_text::Text;
 use raft_sim::Moment;
 
-use super::{Actor, Highlight, MessageView, Target};
+use super::{Actor, Highlight, MessageKind, MessageView, Target};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Subtitle {
@@ -76,7 +76,14 @@ impl Focus {
         }
     }
 
+    /// Whether a message belongs to the line. So does a named client's request, and a vote between two named servers.
     pub fn includes(&self, message: &MessageView) -> bool {
-        self.messages.as_ref().is_none_or(|ids| ids.contains(&message.id))
+        let (from, to) = message.ends();
+        let is_named = match message.kind {
+            MessageKind::Request => self.names(from),
+            MessageKind::VoteGranted => self.names(from) && self.names(to),
+            _ => false,
+        };
+        is_named || self.messages.as_ref().is_none_or(|ids| ids.contains(&message.id))
     }
 }

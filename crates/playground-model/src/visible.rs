@@ -11,7 +11,7 @@ use crate::example::OpenExample;
 use crate::sequence_options::PictureKind;
 use crate::{
     Cargo, Copies, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL, Outlook,
-    Role, Scene, ServerView,
+    Role, Scene, Selection, ServerView,
 };
 
 impl Layers {
@@ -46,7 +46,9 @@ impl Layers {
         for (message, _) in &mut staging.messages {
             *message = visible_message(message, scene);
         }
-        let is_spoiler = scene.withholds_verdicts() || scene.awaits_guess();
+        // A film has no comparisons on the way to a question, but the reader can click a message there.
+        let is_clicked = matches!(scene.selection, Selection::Message(_));
+        let is_spoiler = scene.awaits_guess() || (is_clicked && scene.withholds_verdicts());
         staging
             .comparisons
             .retain(|(comparison, _)| comparison.is_visible(layers) && !is_spoiler);

@@ -11,7 +11,7 @@
 //!
 //! [`Picture::title`] returns the parts that rarely change, and [`Picture::draw_cards`] draws the rest.
 
-use playground_model::{Membership, Role, Scene, ServerView, VoteMark, prose};
+use playground_model::{Layer, Membership, Role, Scene, ServerView, VoteMark, prose};
 use playground_text::{picture, ring};
 
 use super::pips::Pips;
@@ -70,6 +70,7 @@ impl Picture {
                 continue;
             };
             let counter = self.counter(scene, server, clock);
+            let is_countdown = counter.is_none() && self.layers.has(Layer::Countdowns);
             let mut own = Vec::new();
             if let Some((counter, row)) = counter.as_ref().zip(self.tally_row(server)) {
                 Pips::new(&counter.tally, row).draw(self.term_color(server.term).line, &mut own);
@@ -82,7 +83,12 @@ impl Picture {
                 let x = self.text_center_x(server, card.note, glyph.width());
                 own.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
             }
-            let opacity = subject.card_opacity(scene, server.id);
+            // An author who shows the countdowns wants them compared.
+            let opacity = if is_countdown {
+                1.0
+            } else {
+                subject.card_opacity(scene, server.id)
+            };
             marks.extend(own.into_iter().map(|mark| mark.faded(opacity)));
         }
     }

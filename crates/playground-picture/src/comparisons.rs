@@ -199,8 +199,9 @@ impl Picture {
             let icon = Glyph::icon(icon, font.size() - 2.0, color);
             let conclusion = Glyph::text(self.localize(&comparison.conclusion()), font, color);
             let lines = match (self.ring.detail, comparison.verdict) {
-                (Detail::Mini, _) => vec![vec![formula]],
                 // A cross would say that the message is refused.
+                (Detail::Mini, Verdict::IsIgnored) => vec![vec![formula, conclusion]],
+                (Detail::Mini, _) => vec![vec![icon, formula]],
                 (_, Verdict::IsIgnored) => vec![vec![formula], vec![conclusion]],
                 _ => vec![vec![formula], vec![icon, conclusion]],
             };

@@ -14,7 +14,7 @@ use super::shape::Pen;
 use super::subject::Subject;
 use super::trays::Tray;
 use super::{Clock, Mark, Picture, has_heavy_workload};
-use crate::layout::{Card, Curve, Point, Rect};
+use crate::layout::{Card, Point, Rect};
 use crate::palette::{BAD, GOOD, Shade};
 
 /// With reduced motion, an effect is frozen at this progress.
@@ -58,13 +58,15 @@ impl Picture {
         for (effect, progress) in self.visible_effects(scene, clock) {
             let mut drawn = Vec::new();
             let tray = trays.iter().find(|tray| tray.server == effect.server);
+            let comparison = scene.staging.comparison_at(effect.server);
+            let is_compared = comparison.is_some_and(|(comparison, _)| comparison.slot().is_some());
             match (&effect.kind, tray) {
                 // Leave the frame out while anything is highlighted, so that the two don't compete.
                 (&EffectKind::Committed { index }, Some(tray)) if self.pointed_at(scene).targets().next().is_none() => {
                     drawn.extend(entry_frame(tray, index, GOOD));
                 }
                 // A comparison draws the entries that it has led to replace.
-                (EffectKind::Overwritten { .. }, _) if scene.staging.comparison_at(effect.server).is_some() => {}
+                (EffectKind::Overwritten { .. }, _) if is_compared => {}
                 (EffectKind::Overwritten { .. }, _) if !subject.is_about(effect.server) => {}
                 // A trace does not say what the old entries were, so frame their slots instead.
                 (EffectKind::Overwritten { first, count, old }, Some(tray)) if old.is_empty() => {
@@ -110,17 +112,12 @@ impl Picture {
     }
 
     /// An entry in a red frame, struck out.
-    pub(super) fn overwritten_entry(&self, place: Rect, entry: &EntryView, tray: &Tray) -> [Mark; 3] {
-        let chip = self.quieted(self.slot_chip(place, entry, &tray.columns), entry);
-        let inner = place.grown(-GAP);
-        let stroke = Curve::straight(
-            Point::new(inner.left, inner.bottom()),
-            Point::new(inner.right(), inner.top),
-        );
+    pub(super) fn overwritten_entry(&self, place: Rect, entry: &EntryView, tray: &Tray) -> [Mark; 2] {
+        let mut chip = self.quieted(self.slot_chip(place, entry, &tray.columns), entry);
+        chip.is_struck_out = true;
         [
             Mark::stamp(Glyph::Entry(chip), place.center()).faded(OVERWRITTEN_OPACITY),
             Mark::plate(place, place.height / 6.0, None, Some(Pen::new(BAD, 1.8))),
-            Mark::curve(stroke, Pen::new(BAD, 1.2)).faded(OVERWRITTEN_OPACITY),
         ]
     }
 

@@ -38,6 +38,8 @@ pub struct Chip {
     pub(super) differs: bool,
     /// Whether more entries follow this one in the same message.
     pub(super) is_stack: bool,
+    /// Whether the entry has been overwritten.
+    pub(super) is_struck_out: bool,
 }
 
 impl Picture {
@@ -64,6 +66,8 @@ impl Picture {
             chip = chip.widened(font.width(&text) + PADDING);
             chip.lines = vec![(text, font)];
         }
+        // Of a retry's two lines, the word says more.
+        chip.lines.drain(..chip.lines.len().saturating_sub(1));
         chip.size[1] = tenths(Detail::Mini.metrics().log_height);
         chip
     }
@@ -231,6 +235,7 @@ impl Chip {
             state,
             differs: false,
             is_stack: false,
+            is_struck_out: false,
         }
     }
 
@@ -270,6 +275,15 @@ impl Chip {
         }
         if self.differs {
             shapes.push(corner_flag(bounds));
+        }
+
+        if self.is_struck_out {
+            let inner = bounds.grown(-2.0);
+            let ends = [
+                Point::new(inner.left, inner.bottom()),
+                Point::new(inner.right(), inner.top),
+            ];
+            shapes.push(Shape::stroked(shape::polyline(ends), Pen::new(BAD, 1.4)));
         }
 
         // Center the lines vertically as one block.

@@ -59,7 +59,12 @@ pub(super) fn spot(area: Rect) -> Mark {
     Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(EDGE))
 }
 
-/// A highlight without a background.
+/// A highlight without a background, close around its area.
 pub(super) fn frame(area: Rect) -> Mark {
-    Mark::plate(area.grown(MARGIN), 6.0, None, Some(Pen::new(SPOT, 2.0)))
+    Mark::plate(
+        Rect::around(area.center(), area.width + 2.0 * MARGIN, area.height + 1.0),
+        4.0,
+        None,
+        Some(Pen::new(SPOT, 1.4)),
+    )
 }

@@ -176,7 +176,12 @@ impl Picture {
                 }
                 _ => Mark::stamp(glyph, slot.center()),
             };
-            marks.push(mark.faded(subject.entry_opacity(*server, index, entry)));
+            let is_compared = tray.compared == Some(index);
+            marks.push(mark.faded(if is_compared {
+                1.0
+            } else {
+                subject.entry_opacity(*server, index, entry)
+            }));
         }
     }
 

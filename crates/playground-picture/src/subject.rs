@@ -3,10 +3,13 @@
 //! A line is about an entry that it names, highlights or compares, or that changes under it. If there is no such entry,
 //! it is about the whole log of each server that it names.
 
+use std::ops::RangeInclusive;
+
 use playground_model::{Actor, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
 use playground_text::controls;
 
 use super::Picture;
+use super::table::entry_view;
 
 /// A committed entry keeps its solid box and light text, so at this opacity it does not look uncommitted.
 const ENTRY_OPACITY: f64 = 0.42;
@@ -23,13 +26,31 @@ pub(super) struct Subject<'a> {
 }
 
 impl Picture {
+    /// Which of the entries at these indexes recede in a log table, each with its server.
+    pub fn receding_entries(&self, scene: &Scene, indexes: RangeInclusive<u64>) -> Vec<(u64, u64)> {
+        let subject = self.subject(scene);
+        let mut receding = Vec::new();
+        for row in scene.logs.iter() {
+            let recedes = |&index: &u64| {
+                entry_view(row, index).is_some_and(|entry| subject.entry_opacity(row.server, index, &entry) < 1.0)
+            };
+            receding.extend(indexes.clone().filter(recedes).map(|index| (row.server, index)));
+        }
+        receding
+    }
+
+    /// Whether the current line speaks of a no-op, so that quiet ones get their labels back.
+    pub fn names_no_ops(&self, scene: &Scene) -> bool {
+        self.subject(scene).names_no_ops
+    }
+
     pub(super) fn subject<'a>(&self, scene: &'a Scene) -> Subject<'a> {
         let current = scene.subtitle.as_ref().filter(|subtitle| !subtitle.is_past);
         let line = current
             .map(|subtitle| self.localize(&subtitle.text))
             .unwrap_or_default();
         Subject {
-            names_no_ops: line.contains(&self.localize(&controls::no_op())),
+            names_no_ops: !line.is_empty() && line.contains(&self.localize(&controls::no_op())),
             selection: scene.selection,
             line,
             focus: scene.focus().filter(|focus| focus.context.is_some()),
@@ -95,7 +116,7 @@ impl Subject<'_> {
                 .context
                 .as_ref()
                 .is_some_and(|context| context.has(Target::Server(server)));
-            names_no_server || is_context || self.pointed.targets().any(is_own)
+            names_no_server || is_context || focus.targets.targets().chain(self.pointed.targets()).any(is_own)
         })
     }
 }

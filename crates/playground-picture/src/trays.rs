@@ -1,6 +1,6 @@
 //! Decides which part of its log each tray shows.
 //!
-//! All trays share their [`Columns`], with one exception. If a server compares an entry that has no column, its tray
+//! All trays share their [`Columns`], with one exception. If a compared entry has no column, its tray
 //! begins with that entry for as long as the comparison is shown.
 
 use std::borrow::Cow;
@@ -56,12 +56,15 @@ impl Picture {
                 compared: held.or_else(|| named_index(scene, server)),
                 has_slots: columns.shows(tail) || held.is_some(),
             };
-            if let Some(index) = held
+            let mut shown = scene.staging.shown_comparisons();
+            let is_party = held.is_some() || shown.any(|(comparison, _)| comparison.sender == server);
+            if let Some(index) = tray.compared.filter(|&index| is_party && index > 0)
                 && tray.slot(index).is_none()
             {
                 let tail = tail_from(scene, server, index)?;
                 tray.columns = Cow::Owned(self.columns_from(index, &tail, columns, tray.area));
                 tray.tail = Cow::Owned(tail);
+                tray.has_slots = true;
             }
             Some(tray)
         };
@@ -85,7 +88,12 @@ fn named_index(scene: &Scene, server: u64) -> Option<u64> {
 fn tail_from(scene: &Scene, server: u64, index: u64) -> Option<LogTail> {
     let row = scene.logs.iter().find(|row| row.server == server)?;
     let last = row.last_index().min(index + TAIL_ENTRIES - 1);
-    Some(LogTail::new(row.first_index - 1, last, last, |index| {
-        entry_view(row, index)
-    }))
+    let entry = |index| {
+        let mut entry = entry_view(row, index)?;
+        if scene.cluster.shows_only_terms {
+            entry.label = "".into();
+        }
+        Some(entry)
+    };
+    Some(LogTail::new(row.first_index - 1, last, last, entry))
 }

@@ -6,7 +6,7 @@ crate::texts! {
     // The outline of an entry that a request names.
     last(index) = "last: {index}", "末条 {index}";
     no_last = "empty", "空日志";
-    previous(index) = "after {index}", "前条 {index}";
+    previous(index) = "after {index}", "前一条 {index}";
 
     // The two sides.
     terms(theirs, sign: &str, mine) = "term {theirs} {sign} term {mine}", "任期 {theirs} {sign} 任期 {mine}";
@@ -29,5 +29,5 @@ crate::texts! {
     in_term(term) = "in term {term}", "任期 {term} 内";
     outdated = "outdated", "已过期";
     ignored = "ignored", "被忽略";
-    terms_ignored = "terms ignored", "未比任期";
+    terms_ignored = "terms ignored", "未比较任期";
 }

@@ -40,6 +40,10 @@ crate::texts! {
     joint_voters(old_needed, old, new_needed, new) = "needs {old_needed} of {old} old voters and {new_needed} of {new} new voters",
         "需旧配置 {old} 个中的 {old_needed} 个，以及新配置 {new} 个中的 {new_needed} 个";
 
+    // Timers.
+    own_timeout(duration: crate::Text) = "timeout: {duration}", "超时时间 {duration}";
+    duration_range(us_min, us_max) = "{us_min:ms}–{us_max:ms} ms", "{us_min:ms}–{us_max:ms} ms";
+
     // Tallies.
     votes(votes, needed) = "{votes} {votes|vote|votes}, needs {needed}", "已得 {votes} 票，需 {needed} 票";
     pre_candidate_in_short = "pre-vote", "预投票";
@@ -73,10 +77,6 @@ crate::texts! {
     stranded_in_short = "no majority", "凑不齐多数派";
     no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} available, {needed} needed",
         "凑不齐多数派：{voters} 个投票成员中 {connected} 个可用，需要 {needed} 个";
-
-    // Timers.
-    own_timeout(duration: crate::Text) = "timeout: {duration}", "超时时间 {duration}";
-    duration_range(us_min, us_max) = "{us_min:ms}–{us_max:ms} ms", "{us_min:ms}–{us_max:ms} ms";
 
     // Effects.
     accused_in_short = "in a violation", "涉及违规";

@@ -4,7 +4,7 @@
 //! comes from the reasons that the receiver gives.
 
 use playground_model::{Check, Comparison, Verdict};
-use raft_core::{Body, EntriesRejection, Message, Node, NodeId, Position, Reason, Rule, Term, VoteDenial};
+use raft_core::{Body, EntriesRejection, Message, NodeId, Position, Reason, Rule, Rules, Term, VoteDenial};
 use raft_sim::{Event, EventKind, InFlight, MessageId, Moment, Server, Timeline, World, kv};
 
 use crate::explain::flight::{between_servers, kind};
@@ -35,6 +35,7 @@ pub enum Interest {
 pub struct Arrival {
     id: MessageId,
     message: Message<kv::Command>,
+    rules: Rules,
     term: Term,
     voted_for: Option<NodeId>,
     last: Position,
@@ -65,6 +66,7 @@ impl Arrival {
         Some(Arrival {
             id: packet.id,
             message: message.clone(),
+            rules: node.settings().rules,
             term: node.current_term(),
             voted_for: node.voted_for(),
             last: node.log().last_position(),
@@ -105,11 +107,7 @@ impl Arrival {
 
     fn check_vote(&self, theirs: Position, reason: &Reason, world: &World) -> Option<(Check, Verdict, Interest)> {
         let mine = self.last;
-        let compares_terms = world
-            .node_of(self.message.to)
-            .map(Node::settings)?
-            .rules
-            .has(Rule::CompareTermFirst);
+        let compares_terms = self.rules.has(Rule::CompareTermFirst);
         let has_entries = theirs.index.0 > 0 && mine.index.0 > 0;
         let logs = if compares_terms && has_entries && theirs.term != mine.term {
             Check::LastTerms { theirs, mine }
@@ -125,6 +123,14 @@ impl Arrival {
             .filter(|&given_to| given_to != self.message.from && self.term == self.message.term);
 
         let (check, verdict) = match (*reason, rival) {
+            // A pre-vote asks about a term that its sender is not in, so the picture has nothing to compare.
+            (
+                Reason::PreVoteDenied {
+                    by: VoteDenial::LowerTerm { .. },
+                    ..
+                },
+                _,
+            ) => return None,
             (Reason::VoteDenied { by, .. } | Reason::PreVoteDenied { by, .. }, _) => match by {
                 VoteDenial::LowerTerm { theirs, .. } => (self.terms(theirs), Verdict::Fails),
                 VoteDenial::AlreadyVoted { for_ } => (vote(for_), Verdict::Fails),
@@ -173,6 +179,10 @@ impl Arrival {
             }
             Reason::EntriesRejected { .. } => (previous, Verdict::Fails),
             Reason::EntriesAccepted { .. } if self.message.term < self.term => {
+                // A removed server may accept a lower term's entries, to learn of its removal.
+                if self.rules.has(Rule::RefuseLowerTerm) {
+                    return None;
+                }
                 (self.terms(self.message.term), Verdict::IsIgnored)
             }
             // There is nothing to compare before the first entry, or within a snapshot.

@@ -40,17 +40,18 @@ pub(super) fn effects(timeline: &Timeline, known: &[Effect]) -> Vec<Effect> {
     effects
 }
 
-/// Whether a later event on the same server ends an effect early. An election or a commit is no longer shown once the
-/// leader appends another entry. A membership change also ends an election's effect, because the votes were counted
-/// among the old voters.
+/// Whether a later event on the same server ends an effect early. An election, a commit or a refusal is no longer shown
+/// once the leader appends another entry. A membership change also ends an election's effect, because the votes were
+/// counted among the old voters.
 fn is_superseded(effect: &Effect, events: &[Event]) -> bool {
     let since = events.iter().rev().take_while(|event| event.at.0 >= effect.at_us);
     let mut own = since.filter(|event| event.server == Some(NodeId(effect.server)));
     own.any(|event| match (&effect.kind, &event.kind) {
         (EffectKind::Elected, EventKind::Because(Reason::ConfigurationInForce { .. })) => true,
-        (EffectKind::Elected | EffectKind::Committed { .. }, EventKind::Because(Reason::Appended { .. })) => {
-            event.at.0 > effect.at_us
-        }
+        (
+            EffectKind::Elected | EffectKind::Committed { .. } | EffectKind::Refused,
+            EventKind::Because(Reason::Appended { .. }),
+        ) => event.at.0 > effect.at_us,
         _ => false,
     })
 }

@@ -34,6 +34,8 @@ struct RowProps {
     /// Whether an entry that is not on disk yet looks different.
     shows_disks: bool,
     has_quiet_no_ops: bool,
+    /// The indexes of the entries that the current line is not about.
+    receding: Vec<u64>,
     is_terms_only: bool,
     crashes_server: bool,
     role: Role,
@@ -77,7 +79,13 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         omissions: props.omissions,
         hidden_columns: hidden_columns.to_vec(),
         shows_disks: props.layers.has(Layer::Details),
-        has_quiet_no_ops: props.layers.has(Layer::QuietNoOps),
+        has_quiet_no_ops: props.has_quiet_no_ops,
+        receding: props
+            .receding
+            .iter()
+            .filter(|(id, _)| *id == row.server)
+            .map(|&(_, index)| index)
+            .collect(),
         is_terms_only: props.is_terms_only,
         crashes_server: props.crashes_servers,
         role: server.role,
@@ -301,6 +309,7 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
         (!entry.durable && props.shows_disks).then_some("not-durable"),
         entry.is_copy.then_some("copy"),
         differs.then_some("differs"),
+        props.receding.contains(&index).then_some("receding"),
         (props.selected_index == Some(index)).then_some("asked")
     );
     // One tab stop per log: the selected entry, or else the last one. The arrow keys reach the others.

@@ -91,7 +91,15 @@ pub(super) fn subtitle(page: &Page) -> Option<Line> {
 pub(super) fn logs(page: &Page) -> Part {
     let layers = page.table_layers();
     let has_spare_column = needs_spare_column(page, layers);
+    let columns = page.panels.log_scroll.columns(&page.scene.logs, has_spare_column);
+    let is_only_picture = !page.appearance.pictures().has(PartSet::RING);
     let props = logs::Props {
+        receding: if is_only_picture {
+            page.picture.receding_entries(page.scene, columns.from..=columns.to)
+        } else {
+            Vec::new()
+        },
+        has_quiet_no_ops: layers.has(Layer::QuietNoOps) && !page.picture.names_no_ops(page.scene),
         logs: page.scene.logs.clone(),
         servers: page.servers.clone(),
         layers,
@@ -107,10 +115,10 @@ pub(super) fn logs(page: &Page) -> Part {
         marked: page.scene.marked,
         pointed: page.panels.pointed_index,
         highlight: page.picture.pointed_at(page.scene),
-        columns: page.panels.log_scroll.columns(&page.scene.logs, has_spare_column),
+        columns,
         at_end: page.panels.log_scroll.is_at_end(),
         crashes_servers: page.is_lone_table() && !page.appearance.is_readonly && page.scene.trace.is_none(),
-        shows_comparisons: !page.appearance.pictures().has(PartSet::RING),
+        shows_comparisons: is_only_picture,
         is_narrow: is_table_narrow(page),
         is_terms_only: page.scene.cluster.shows_only_terms,
         ui: page.ui.clone(),

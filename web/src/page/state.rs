@@ -185,6 +185,7 @@ impl Appearance {
             self.stop_look(scene)
                 .and_then(|look| look.layers)
                 .unwrap_or(self.layers)
+                .with(Layer::NoComparisons)
         } else {
             self.layers.in_table()
         }

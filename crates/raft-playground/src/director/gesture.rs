@@ -28,8 +28,8 @@ pub(super) enum GestureKind {
     Arrival { message: MessageView, resumed: Moment },
     /// A dropped message flies on, to where the network would have lost it.
     Loss { message: MessageView },
-    /// An operator's request comes to a server, and stays there until its line is over.
-    Request { text: Text, server: u64 },
+    /// An operator's request comes to a server.
+    Request { text: Text, server: u64, is_refused: bool },
 }
 
 impl Gesture {
@@ -50,7 +50,7 @@ impl Gesture {
         let progress = share(real_us, during.start, during.end);
         let (message, start) = match &self.kind {
             GestureKind::Timeout { server } => return staging.timers.push((*server, Share::new(1.0 - progress))),
-            GestureKind::Request { text, server } => {
+            GestureKind::Request { text, server, .. } => {
                 staging.request = Some((text.clone(), *server, Share::new(progress)));
                 return;
             }
@@ -95,7 +95,7 @@ impl GestureFinder {
     pub(super) fn add_step(&mut self, timeline: &Timeline, events: &[Event], happening: Option<&Happening>) {
         let moment = timeline.moment();
         if let Some(Happening {
-            what: What::IsAsked(text) | What::Refuses(text, _),
+            what: what @ (What::IsAsked(text) | What::Refuses(text, _)),
             who,
             ..
         }) = happening
@@ -104,6 +104,7 @@ impl GestureFinder {
             let kind = GestureKind::Request {
                 text: text.clone(),
                 server,
+                is_refused: matches!(what, What::Refuses(..)),
             };
             self.gestures.push(Gesture { moment, kind });
         }

@@ -2,6 +2,7 @@
 
 use playground_model::{Comparison, Phase, Selection, Share};
 use playground_view::decisions::{Arrival, Decision};
+use raft_core::{NodeId, Position, Term};
 use raft_sim::{InFlight, Timeline};
 
 use super::Session;
@@ -14,8 +15,18 @@ const RESULT_US: u64 = 2 * GLANCE_US;
 pub(super) struct ClickedMessage {
     id: u64,
     /// `None` if nothing is compared, as with a reply or a lost message.
-    outcome: Option<(Arrival, Decision)>,
+    outcome: Option<Outcome>,
 }
+
+#[derive(Debug)]
+struct Outcome {
+    arrival: Arrival,
+    decision: Decision,
+    /// The receiver's term, vote and last entry just after the decision. The result is outdated once they change.
+    receiver: Option<ReceiverState>,
+}
+
+type ReceiverState = (Term, Option<NodeId>, Position);
 
 impl Session {
     pub(super) fn follow_clicked_message(&mut self) {
@@ -37,14 +48,17 @@ impl Session {
 impl ClickedMessage {
     /// The result is shown ahead of the arrival, unless the receiver is still going to change.
     pub(super) fn comparison(&self, timeline: &Timeline) -> Option<(Comparison, Phase)> {
-        let (arrival, decision) = self.outcome.as_ref()?;
+        let Outcome {
+            arrival,
+            decision,
+            receiver,
+        } = self.outcome.as_ref()?;
         let now = timeline.moment();
+        let is_recent = now >= decision.moment && now.at.since_us(decision.moment.at) < RESULT_US;
         let phase = match packet(timeline, self.id) {
             Some(packet) if Arrival::of(timeline.world(), packet).as_ref() == Some(arrival) => Phase::Previewed,
             Some(_) => Phase::Carried,
-            None if now >= decision.moment && now.at.since_us(decision.moment.at) < RESULT_US => {
-                Phase::Decided(Share::WHOLE)
-            }
+            None if is_recent && receiver_state(timeline, decision) == *receiver => Phase::Decided(Share::WHOLE),
             None => return None,
         };
         Some((decision.comparison, phase))
@@ -55,7 +69,7 @@ fn packet(timeline: &Timeline, id: u64) -> Option<&InFlight> {
     timeline.world().in_flight().find(|packet| packet.id.0 == id)
 }
 
-fn outcome(timeline: &Timeline, id: u64) -> Option<(Arrival, Decision)> {
+fn outcome(timeline: &Timeline, id: u64) -> Option<Outcome> {
     let mut copy = timeline.fork();
     for _ in 0..STEPS_MAX {
         let arrival = Arrival::of(copy.world(), packet(&copy, id)?);
@@ -63,8 +77,18 @@ fn outcome(timeline: &Timeline, id: u64) -> Option<(Arrival, Decision)> {
         if let Some(arrival) = arrival
             && let Some(decision) = arrival.decision(&copy)
         {
-            return Some((arrival, decision));
+            let receiver = receiver_state(&copy, &decision);
+            return Some(Outcome {
+                arrival,
+                decision,
+                receiver,
+            });
         }
     }
     None
+}
+
+fn receiver_state(timeline: &Timeline, decision: &Decision) -> Option<ReceiverState> {
+    let node = timeline.world().node_of(NodeId(decision.comparison.receiver))?;
+    Some((node.current_term(), node.voted_for(), node.log().last_position()))
 }

@@ -27,6 +27,17 @@ fn elections_that_nobody_can_win_still_make_a_short_clip() {
 }
 
 #[test]
+fn a_clip_shows_the_comparison_that_answers_its_question() {
+    let mut clip = Clip::of_session(&mut with_example("compare-term-first", Lang::En), Lang::En);
+    let reel = default_film(&mut clip);
+    assert!(
+        frames(&mut clip, &reel)
+            .iter()
+            .any(|frame| frame.contains("terms ignored"))
+    );
+}
+
+#[test]
 fn waiting_is_shortened_and_the_loop_rests_at_its_end() {
     let mut clip = Clip::of_session(&mut session_after([(3_000, Action::Pause)]), Lang::En);
     let reel = clip.reel(&(1_000_000..=3_000_000), &Look::default());

@@ -226,9 +226,6 @@ fn is_true(comparison: &Comparison, world: &World) -> bool {
         (Check::Vote { given_to, term }, Body::RequestVote { .. }) => {
             node.voted_for() == Some(NodeId(given_to)) && term == message.term.0 && !passes
         }
-        (Check::Terms { theirs, mine }, Body::RequestPreVote { next_term, .. }) => {
-            (theirs, mine) == (next_term.0, node.current_term().0) && theirs <= mine
-        }
         (Check::Terms { theirs, mine }, _) => {
             (theirs, mine) == (message.term.0, node.current_term().0) && theirs < mine
         }

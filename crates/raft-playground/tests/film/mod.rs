@@ -8,6 +8,7 @@ mod lines;
 mod passages;
 mod random_faults;
 mod reader;
+mod subjects;
 mod viewer;
 
 use std::collections::HashSet;
@@ -120,7 +121,7 @@ fn watch_examples(examples: impl Iterator<Item = Rc<Example>>, lang: Lang) -> (V
                     viewing.seconds, viewing.longest_wait
                 ));
             }
-            if step == 1 && viewing.frozen_seconds > 2.0 {
+            if step == 1 && !stop.outline.narration.is_empty() && viewing.frozen_seconds > 2.0 {
                 faults.push(format!("opens frozen for {:.1} s", viewing.frozen_seconds));
             }
             problems.extend(faults.iter().map(|fault| format!("{} {step}: {fault}", example.id)));

@@ -27,10 +27,15 @@ pub(crate) struct ShownDecision {
 /// Gives a beat its decisions, and keeps their requests and replies from receding.
 pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Layers) {
     let Some(focus) = &mut beat.focus else { return };
-    let stretch = footage.happenings_between(draft.before, draft.last).iter();
-    let own: Vec<&Happening> = stretch
-        .filter(|happening| draft.moments.contains(&happening.moment))
+    let stretch = footage
+        .happenings_between(draft.before.min(beat.from), beat.rest)
+        .iter();
+    let mut own: Vec<&Happening> = stretch
+        .filter(|happening| draft.moments.contains(&happening.moment) || happening.deletes_entries())
         .collect();
+    if draft.moments.is_empty() {
+        own.clear();
+    }
     let mut meant: Vec<&Decision> = footage
         .decisions
         .iter()
@@ -40,6 +45,13 @@ pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Lay
             draft.moments.contains(&decision.moment) || (draft.is_authored && involves(focus, decision, &own))
         })
         .collect();
+    // A line without any subject is about one server's requests at most. Otherwise it sums up a longer time.
+    let is_summary = meant
+        .iter()
+        .any(|other| other.comparison.sender != meant[0].comparison.sender);
+    if is_summary && focus.targets.targets().next().is_none() {
+        return;
+    }
     let is_by_named = |decision: &&Decision| focus.names(Actor::Server(decision.comparison.receiver));
     let has_named_receivers = meant.iter().any(is_by_named);
     if has_named_receivers {

@@ -21,8 +21,8 @@ const WAIT_US_MAX: u64 = 1_600_000;
 pub(in crate::director) const REST_US: u64 = 300_000;
 /// A result that the next action undoes is on screen for this long.
 const POSE_US: u64 = 700_000;
-/// An operator's request stays at its server for at most this long.
-const REQUEST_STAYS_US: u64 = 3_000_000;
+/// An operator's request that is refused leaves no entry, so it stays at its server for up to this long.
+const REFUSED_REQUEST_US: u64 = 3_000_000;
 /// A passage stands still for no more poses and gestures than this.
 const STATIONS_MAX: usize = 24;
 /// How long a timer takes to run down, and a waiting message or a request to arrive.
@@ -153,9 +153,10 @@ impl Film {
             }
         };
         let until_us = match gesture.kind {
-            GestureKind::Request { .. } => {
+            GestureKind::Request { is_refused, .. } => {
+                let stays_us = if is_refused { REFUSED_REQUEST_US } else { REST_US };
                 let line_end_us = ends_us().find(|&us| us > step_us);
-                line_end_us.unwrap_or(step_us).min(step_us + REQUEST_STAYS_US)
+                line_end_us.unwrap_or(step_us).min(step_us + stays_us)
             }
             _ => moves.end,
         };
