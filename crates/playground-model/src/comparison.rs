@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use playground_text::{Text, comparison as words, ring};
 use raft_core::Position;
 
-use super::{Layer, Layers, MessageKind, Target};
+use super::{Layer, Layers, MessageKind, TAIL_ENTRIES, Target};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Comparison {
@@ -63,12 +63,20 @@ impl Comparison {
         }
     }
 
-    /// The sender's and the receiver's entries that are compared.
+    /// The sender's and the receiver's entries that are compared, and the last few that the message brings.
     pub fn entries(&self) -> impl Iterator<Item = Target> + use<> {
         let entry = |server, index| Target::Entry { server, index };
         let theirs = self.carried().map(|named| entry(self.sender, named.index.0));
+        let brought = match (self.kind, self.check) {
+            (MessageKind::Entries(count), Check::PreviousEntry { theirs, .. }) => {
+                let last = theirs.index.0 + count;
+                last + 1 - count.min(TAIL_ENTRIES)..last + 1
+            }
+            _ => 0..0,
+        };
         theirs
             .into_iter()
+            .chain(brought.map(Target::Index))
             .chain(self.slot().map(|index| entry(self.receiver, index)))
     }
 

@@ -80,7 +80,8 @@ impl Picture {
             && self.layers.has(Layer::QuietNoOps)
         {
             let font = Font::regular(font.size() - 1.0);
-            let wordings = [ring::term(entry.term), words::term_in_short(entry.term)];
+            let long = (self.ring.detail == Detail::Full).then(|| ring::term(entry.term));
+            let wordings = long.into_iter().chain([words::term_in_short(entry.term)]);
             let term = font.fitting(wordings.map(|wording| self.localize(&wording)), chip.width() - PADDING);
             chip.lines = Vec::from_iter(self.layers.has(Layer::Terms).then_some((term, font)));
         }

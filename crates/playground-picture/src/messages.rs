@@ -224,7 +224,10 @@ impl Picture {
             let labels = if is_free_play {
                 Vec::new()
             } else {
-                self.label_boxes(scene, labels)
+                // A client's message can have to pass behind a server.
+                let mut boxes = self.label_boxes(scene, labels);
+                boxes.extend(scene.servers.iter().flat_map(|server| self.face_boxes(server)));
+                boxes
             };
             marks.extend(others.iter().flat_map(|flight| flight.trail(clock.now_us, &labels)));
         }

@@ -67,6 +67,17 @@ impl Picture {
         shapes
     }
 
+    /// Where the words inside a server are.
+    pub(super) fn face_boxes(&self, server: &ServerView) -> impl Iterator<Item = Rect> {
+        let center = self.ring.center(server.id);
+        self.server_face(server)
+            .into_iter()
+            .filter_map(move |shape| match shape {
+                Shape::Label(label) => Some(label.bounds().moved(center)),
+                Shape::Path { .. } => None,
+            })
+    }
+
     /// Where a server's term is written, relative to its center.
     pub(super) fn term_bounds(&self, server: &ServerView) -> Option<Rect> {
         let (term, _) = self.term_or_value(server).filter(|_| server.value.is_none())?;

@@ -76,7 +76,16 @@ impl Subject<'_> {
         let is_about_entries =
             self.line.contains('=') || focus.targets.targets().chain(context.targets()).any(is_entry);
         let is_in_named_log = !is_about_entries && focus.names(Actor::Server(server));
-        if is_named || is_in_named_log || self.pointed.covers(server, index) || context.covers(server, index) {
+        let is_in_compared_log = context
+            .targets()
+            .any(|target| matches!(target, Target::Entry { server: id, .. } if id == server));
+        let is_doomed = entry.differs && is_in_compared_log;
+        if is_named
+            || is_in_named_log
+            || is_doomed
+            || self.pointed.covers(server, index)
+            || context.covers(server, index)
+        {
             1.0
         } else {
             ENTRY_OPACITY

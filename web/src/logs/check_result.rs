@@ -1,4 +1,4 @@
-//! A comparison in the log table: which entries it is about, and its result for a table without a ring.
+//! A comparison in the log table: which entries it is about, and its result if the table is the main picture.
 
 use playground_text::Locale;
 use raft_playground::model::{Comparison, ServerView, Verdict};

@@ -63,7 +63,7 @@ pub(crate) struct Props {
     pub(crate) is_terms_only: bool,
     /// Whether the headings and the state machines are as narrow as possible.
     pub(crate) is_narrow: bool,
-    /// Whether the table gives the results of comparisons, because no ring does.
+    /// Whether the table gives the results of comparisons, because it is the main picture.
     pub(crate) shows_comparisons: bool,
     /// Whether a click on a server crashes or restarts it, rather than opening its details.
     pub(crate) crashes_servers: bool,

@@ -43,7 +43,7 @@ struct RowProps {
     /// The server's role in words, unless it is hidden.
     title: Option<Text>,
     note: Option<String>,
-    /// What the server is seen comparing, if no ring shows it.
+    /// What the server is seen comparing, if the table shows that.
     comparison: Option<Comparison>,
     /// The index of the entry that the server compares, or that its request names.
     compared_index: Option<u64>,
@@ -118,7 +118,8 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
 
 /// The row's pointers, except those that have scrolled away: their names would appear below the row's heading.
 fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
-    if props.style != TableStyle::Pointers {
+    // A comparison's result takes their place.
+    if props.style != TableStyle::Pointers || (props.shows_comparisons && server.comparison.is_some()) {
         return Vec::new();
     }
     let first_visible = props.columns.visible_from;

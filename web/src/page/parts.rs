@@ -92,9 +92,11 @@ pub(super) fn logs(page: &Page) -> Part {
     let layers = page.table_layers();
     let has_spare_column = needs_spare_column(page, layers);
     let columns = page.panels.log_scroll.columns(&page.scene.logs, has_spare_column);
-    let is_only_picture = !page.appearance.pictures().has(PartSet::RING);
+    // Beside the table, the ring is too small for words on its entries.
+    let is_main_picture =
+        !page.appearance.pictures().has(PartSet::RING) || page.appearance.has_logs_on_stage(page.scene);
     let props = logs::Props {
-        receding: if is_only_picture {
+        receding: if is_main_picture {
             page.picture.receding_entries(page.scene, columns.from..=columns.to)
         } else {
             Vec::new()
@@ -118,7 +120,7 @@ pub(super) fn logs(page: &Page) -> Part {
         columns,
         at_end: page.panels.log_scroll.is_at_end(),
         crashes_servers: page.is_lone_table() && !page.appearance.is_readonly && page.scene.trace.is_none(),
-        shows_comparisons: is_only_picture,
+        shows_comparisons: is_main_picture,
         is_narrow: is_table_narrow(page),
         is_terms_only: page.scene.cluster.shows_only_terms,
         ui: page.ui.clone(),
