@@ -4,7 +4,7 @@
 //! is held against, and the *result* appears beside it. Both take the rows of the receiver's title and note, so they
 //! cover nothing and the layout stays as it is.
 
-use playground_model::{Check, Comparison, EntryState, Phase, Role, Scene, Share, Verdict};
+use playground_model::{Check, Comparison, EntryState, EntryView, Phase, Role, Scene, Share, Verdict};
 use playground_text::{comparison as words, picture, ring};
 
 use super::cards::clamp_to_row;
@@ -22,6 +22,7 @@ use crate::palette::{BAD, GOOD, PANEL, Shade};
 const GAP: f64 = 4.0;
 
 /// A result in one of its wordings: the formula, above an icon and a word. The smallest cards have only one line.
+#[derive(Clone)]
 struct ResultText {
     lines: Vec<Vec<Glyph>>,
     line_height: f64,
@@ -29,7 +30,7 @@ struct ResultText {
 
 impl Picture {
     /// The outline of the entry that a request names, if it names one.
-    pub(super) fn outline(&self, comparison: &Comparison, detail: Detail) -> Option<Chip> {
+    fn outline(&self, comparison: &Comparison, detail: Detail) -> Option<Chip> {
         let named = comparison.carried()?;
         let (index, term) = (named.index.0, named.term.0);
         let place = match comparison.check {
@@ -53,15 +54,34 @@ impl Picture {
         })
     }
 
+    /// The outline beside its request. It has words on the smallest rings too, unless they would cover a server.
+    pub(super) fn carried_outline(&self, comparison: &Comparison) -> Option<Chip> {
+        let [from, to] = [comparison.sender, comparison.receiver].map(|server| self.ring.center(server));
+        let room = from.distance(to) - 2.0 * self.ring.reach;
+        let with_words = self.outline(comparison, self.ring.detail.max(Detail::Small));
+        with_words
+            .filter(|outline| outline.width() <= room)
+            .or_else(|| self.outline(comparison, self.ring.detail))
+    }
+
     pub(super) fn draw_comparisons(&self, scene: &Scene, trays: &[Tray], clock: Clock, marks: &mut Vec<Mark>) {
         for (comparison, phase) in scene.staging.shown_comparisons() {
             let Some(card) = self.ring.seat(comparison.receiver).card else {
                 continue;
             };
             let tray = trays.iter().find(|tray| tray.server == comparison.receiver);
-            match tray.zip(self.outline(&comparison, self.ring.detail)) {
-                Some((tray, outline)) => self.draw_entry_check(scene, (comparison, phase), tray, outline, clock, marks),
-                None => self.draw_state_check(scene, &comparison, card, marks),
+            let Some((tray, outline)) = tray.zip(self.outline(&comparison, self.ring.detail)) else {
+                self.draw_state_check(scene, &comparison, card, marks);
+                continue;
+            };
+            let effects = self.visible_effects(scene, clock);
+            let deleted: Vec<_> = effects
+                .filter(|(effect, _)| effect.server == tray.server)
+                .flat_map(|(effect, _)| self.former_slots(effect, tray))
+                .collect();
+            match phase {
+                Phase::Decided(share) if !deleted.is_empty() => self.draw_deleted(&deleted, share, tray, card, marks),
+                _ => self.draw_entry_check((comparison, phase), tray, card, outline, marks),
             }
         }
     }
@@ -85,19 +105,15 @@ impl Picture {
         result.draw(area, marks);
     }
 
-    /// Holds an outline against its slot. Entries that the receiver has replaced take the room to its right.
+    /// Holds an outline against its slot.
     fn draw_entry_check(
         &self,
-        scene: &Scene,
         (comparison, phase): (Comparison, Phase),
         tray: &Tray,
+        card: Card,
         outline: Chip,
-        clock: Clock,
         marks: &mut Vec<Mark>,
     ) {
-        let Some(card) = self.ring.seat(tray.server).card else {
-            return;
-        };
         let rows = comparison_rows(card);
         let slot = comparison.slot().and_then(|index| tray.slot(index));
         let (width, height) = outline.size();
@@ -107,7 +123,7 @@ impl Picture {
             width,
             height,
         );
-        let (place, result, area) = self.place_result(&comparison, aligned, card);
+        let (place, result, area) = self.place_result(&self.result_texts(&comparison), aligned, card);
 
         if let Phase::Held(share) = phase
             && share != Share::WHOLE
@@ -121,70 +137,67 @@ impl Picture {
             ));
             return;
         }
-        let replaced = self.replaced_entries(scene, phase, tray, aligned, clock);
-        let has_room = replaced.is_empty() || (place == aligned && area.left < place.left);
-        let place = if has_room { place } else { aligned };
-        if let Some(slot) = slot.filter(|_| place != aligned) {
-            let edge = |rect: Rect, side: f64| rect.center() + Point::new(0.0, side * rect.height / 2.0);
-            let line = Curve::straight(edge(slot, -card.open_side()), edge(place, card.open_side()));
-            marks.push(Mark::curve(line, Pen::new(outline.colors[0], 1.3)));
+        // The smallest cards have room for the result alone.
+        if self.ring.frame.overhang(place) == 0.0 {
+            if let Some(slot) = slot.filter(|_| place != aligned) {
+                let edge = |rect: Rect, side: f64| rect.center() + Point::new(0.0, side * rect.height / 2.0);
+                let line = Curve::straight(edge(slot, -card.open_side()), edge(place, card.open_side()));
+                marks.push(Mark::curve(line, Pen::new(outline.colors[0], 1.3)));
+            }
+            marks.extend([spot(place), Mark::stamp(Glyph::Entry(outline), place.center())]);
         }
-        marks.extend([spot(place), Mark::stamp(Glyph::Entry(outline), place.center())]);
-        if has_room {
-            result.draw(area, marks);
-        }
-        marks.extend(replaced);
+        result.draw(area, marks);
     }
 
-    /// Finds room for the result beside an outline that is `aligned` with its slot, preferably to the left. If there is
-    /// none, the outline gives way. Returns the outline's place, the wording and its place.
-    fn place_result(&self, comparison: &Comparison, aligned: Rect, card: Card) -> (Rect, ResultText, Rect) {
-        let beside = |outline: Rect, side: f64, result: &ResultText| {
-            let distance = outline.width / 2.0 + GAP + result.width() / 2.0;
-            result.bounds(outline.center() + Point::new(side * distance, 0.0))
+    /// Moves the entries that the receiver has just deleted out of its tray, to where the outline was.
+    fn draw_deleted(&self, slots: &[(Rect, &EntryView)], share: Share, tray: &Tray, card: Card, marks: &mut Vec<Mark>) {
+        let (Some(&(first, _)), Some(&(last, _))) = (slots.first(), slots.last()) else {
+            return;
         };
-        for side in [-1.0, 1.0] {
-            for result in self.result_texts(comparison) {
-                let area = beside(aligned, side, &result);
-                if self.ring.is_free_beside(card, area) {
-                    return (aligned, result, area);
-                }
-            }
+        let way = Point::new(0.0, comparison_rows(card).center().y - first.center().y);
+        for &(slot, entry) in slots {
+            marks.extend(self.overwritten_entry(slot.moved(way * share.get()), entry, tray));
         }
-        let [_, result] = self.result_texts(comparison);
-        let side = (card.bounds.center().x - aligned.center().x).signum();
-        let area = beside(aligned, side, &result);
+        let block = Rect {
+            width: last.right() - first.left,
+            ..first.moved(way)
+        };
+        let font = self.ring.metrics().note;
+        let word = ResultText {
+            lines: vec![vec![Glyph::text(
+                self.localize(&words::deleted()),
+                font.with_weight(true),
+                BAD,
+            )]],
+            line_height: font.size() + 1.0,
+        };
+        if let Some((word, area)) = self.room_beside(&[word], block, card) {
+            word.draw(area, marks);
+        }
+    }
+
+    /// Finds room for a result beside an outline that is `aligned` with its slot. If there is none, the outline gives
+    /// way. Returns the outline's place, the wording and its place.
+    fn place_result(&self, wordings: &[ResultText; 2], aligned: Rect, card: Card) -> (Rect, ResultText, Rect) {
+        if let Some((result, area)) = self.room_beside(wordings, aligned, card) {
+            return (aligned, result, area);
+        }
+        let [_, short] = wordings;
+        let area = short.beside(aligned, (card.bounds.center().x - aligned.center().x).signum());
         let shift = Point::new(
             clamp_to_row(card.bounds, area.center().x, area.width) - area.center().x,
             0.0,
         );
-        (aligned.moved(shift), result, area.moved(shift))
+        (aligned.moved(shift), short.clone(), area.moved(shift))
     }
 
-    /// The entries that the receiver has just replaced, on their way from its tray to the right of the `outline`.
-    fn replaced_entries(&self, scene: &Scene, phase: Phase, tray: &Tray, outline: Rect, clock: Clock) -> Vec<Mark> {
-        let Phase::Decided(share) = phase else {
-            return Vec::new();
-        };
-        let effects = self
-            .visible_effects(scene, clock)
-            .filter(|(effect, _)| effect.server == tray.server);
-        let slots: Vec<_> = effects
-            .flat_map(|(effect, _)| self.former_slots(effect, tray))
-            .collect();
-        let Some(&(first, _)) = slots.first() else {
-            return Vec::new();
-        };
-        let way = Point::new(
-            (outline.right() + GAP - first.left).max(0.0),
-            outline.center().y - first.center().y,
-        );
-        let moved = slots
+    /// The first wording that has room beside a place, preferably to the left, and the area that it takes.
+    fn room_beside(&self, wordings: &[ResultText], place: Rect, card: Card) -> Option<(ResultText, Rect)> {
+        let mut choices = [-1.0, 1.0]
             .into_iter()
-            .map(|(slot, entry)| (slot.moved(way * share.get()), entry));
-        moved
-            .flat_map(|(place, entry)| self.overwritten_entry(place, entry, tray))
-            .collect()
+            .flat_map(|side| wordings.iter().map(move |text| (text, text.beside(place, side))));
+        let (text, area) = choices.find(|&(_, area)| self.ring.is_free_beside(card, area))?;
+        Some((text.clone(), area))
     }
 
     /// The long wording and the short one.
@@ -194,7 +207,7 @@ impl Picture {
             Verdict::Passes => (Icon::Tick, GOOD),
             Verdict::Fails | Verdict::IsIgnored => (Icon::Cross, BAD),
         };
-        comparison.formula().map(|formula| {
+        let mut texts = comparison.formula().map(|formula| {
             let formula = Glyph::text(self.localize(&formula), font.with_weight(true), color);
             let icon = Glyph::icon(icon, font.size() - 2.0, color);
             let conclusion = Glyph::text(self.localize(&comparison.conclusion()), font, color);
@@ -209,7 +222,18 @@ impl Picture {
                 lines,
                 line_height: font.size() + 1.0,
             }
-        })
+        });
+        // On one line, "1 < 2" would not say what is counted.
+        if let (Detail::Mini, Check::Lengths { .. }) = (self.ring.detail, comparison.check)
+            && comparison.verdict != Verdict::IsIgnored
+        {
+            let conclusion = self.localize(&comparison.conclusion());
+            texts[1].lines = vec![vec![
+                Glyph::icon(icon, font.size() - 2.0, color),
+                Glyph::text(conclusion, font.with_weight(true), color),
+            ]];
+        }
+        texts
     }
 }
 
@@ -220,6 +244,12 @@ impl ResultText {
 
     fn bounds(&self, center: Point) -> Rect {
         Rect::around(center, self.width(), self.line_height * self.lines.len() as f64)
+    }
+
+    /// Its area to the left (-1) or to the right (1) of a place.
+    fn beside(&self, place: Rect, side: f64) -> Rect {
+        let distance = place.width / 2.0 + GAP + self.width() / 2.0;
+        self.bounds(place.center() + Point::new(side * distance, 0.0))
     }
 
     fn draw(self, area: Rect, marks: &mut Vec<Mark>) {

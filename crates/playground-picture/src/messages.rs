@@ -161,7 +161,7 @@ impl Picture {
     ) -> Flight<'a> {
         let (mut glyph, color) = self.message_glyph(message, is_sign);
         if let Some(comparison) = scene.staging.carried_by(message.id)
-            && let Some(outline) = self.outline(&comparison, self.ring.detail.max(Detail::Small))
+            && let Some(outline) = self.carried_outline(&comparison)
         {
             // As in a log, the previous entry comes before the new ones.
             glyph = Glyph::Pair(Box::new(match comparison.check {

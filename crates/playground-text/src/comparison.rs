@@ -30,4 +30,7 @@ crate::texts! {
     outdated = "outdated", "已过期";
     ignored = "ignored", "被忽略";
     terms_ignored = "terms ignored", "未比较任期";
+
+    // Beside the entries that the receiver has given up.
+    deleted = "deleted", "已删除";
 }
