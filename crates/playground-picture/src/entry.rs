@@ -75,11 +75,11 @@ impl Picture {
     /// Leaves a no-op's chip only its term, if the layers ask for that. The chip keeps its size, so nothing moves when
     /// the label comes back.
     pub(super) fn quieted(&self, mut chip: Chip, entry: &EntryView) -> Chip {
-        if let Some(&(_, font)) = chip.lines.first()
+        if let Some(&(_, font)) = chip.lines.last()
             && entry.is_no_op()
             && self.layers.has(Layer::QuietNoOps)
         {
-            let font = Font::regular(font.size() - 1.0);
+            let font = Font::regular(font.size());
             let long = (self.ring.detail == Detail::Full).then(|| ring::term(entry.term));
             let wordings = long.into_iter().chain([words::term_in_short(entry.term)]);
             let term = font.fitting(wordings.map(|wording| self.localize(&wording)), chip.width() - PADDING);
