@@ -14,7 +14,7 @@ use raft_sim::{Packet, World};
 
 use super::passages::watch_script;
 use super::viewer::{Viewing, watch};
-use super::{at_stop, examples, unnarrated, unnarrated_at_stop, watch_after};
+use super::{at_stop, examples, library, unnarrated, unnarrated_at_stop, watch_after};
 use crate::authoring::played;
 use crate::controls::Controls;
 
@@ -101,6 +101,17 @@ fn a_repair_and_a_missing_rule_are_seen() {
     }
     let unchecked = results(&watch_after(&mut at_stop("check-previous-entry", 0), Action::NextStop));
     assert_eq!(unchecked.last().unwrap(), "S1: term 2 ≠ term 1, ignored");
+}
+
+#[test]
+fn of_several_rejections_a_line_shows_the_one_on_the_entry_that_it_names() {
+    let open = Action::OpenExample {
+        example: library(Lang::En).find("hint-is-not-match").unwrap(),
+        stop: 0,
+    };
+    let (line, result) = comparisons(&watch_after(&mut Session::new(1), open)).pop().unwrap();
+    assert!(line.contains("entry 3"), "{line}");
+    assert_eq!(result, "S1: term 3 ≠ term 1, no match");
 }
 
 #[test]

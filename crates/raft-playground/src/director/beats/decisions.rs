@@ -57,7 +57,7 @@ pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Lay
     if has_named_receivers {
         meant.retain(is_by_named);
     }
-    rank(&mut meant, footage);
+    rank(&mut meant, focus, footage);
     if !has_named_receivers && let Some(&&first) = meant.first() {
         // One receiver stands for all. Only a repair has several stages.
         let is_stage = |decision: &Decision| matches!(decision.comparison.check, Check::PreviousEntry { .. });
@@ -99,9 +99,7 @@ fn involves(focus: &Focus, decision: &Decision, own: &[&Happening]) -> bool {
         .targets()
         .find(|target| matches!(target, Target::Server(_)));
     let begins_with_receiver = first_server == Some(Target::Server(comparison.receiver));
-    let is_on_entry = comparison
-        .slot()
-        .is_some_and(|index| focus.targets.has(Target::Index(index)));
+    let is_on_entry = is_on_named_entry(focus, &comparison);
     let is_highlighted = match decision.interest {
         Interest::Notable => names_sender || names_receiver || is_on_entry || focus.targets.targets().next().is_none(),
         Interest::IfNamed => begins_with_receiver,
@@ -113,6 +111,12 @@ fn involves(focus: &Focus, decision: &Decision, own: &[&Happening]) -> bool {
     };
     let is_cause = own.is_empty() || own.iter().any(|happening| leads_to(decision, happening));
     is_highlighted && (is_cause || is_between_named)
+}
+
+fn is_on_named_entry(focus: &Focus, comparison: &Comparison) -> bool {
+    comparison
+        .slot()
+        .is_some_and(|index| focus.targets.has(Target::Index(index)))
 }
 
 fn leads_to(decision: &Decision, happening: &Happening) -> bool {
@@ -132,8 +136,8 @@ fn leads_to(decision: &Decision, happening: &Happening) -> bool {
 }
 
 /// Sorts the decisions by receiver. First comes one that loses entries, and then the one with the most different
-/// results, so that a repair is seen whole.
-fn rank(decisions: &mut [&Decision], footage: &Footage) {
+/// results, so that a repair is seen whole. Of one receiver's decisions, those on an entry that the line names lead.
+fn rank(decisions: &mut [&Decision], focus: &Focus, footage: &Footage) {
     let all = decisions.to_vec();
     decisions.sort_by_cached_key(|decision| {
         let receiver = decision.comparison.receiver;
@@ -146,7 +150,12 @@ fn rank(decisions: &mut [&Decision], footage: &Footage) {
             .flat_map(|own| footage.happenings_between(just_before(own.moment), own.moment));
         let loses_entries = happenings.any(Happening::deletes_entries);
         own.dedup_by(|one, other| have_same_result(&one.comparison, &other.comparison));
-        (Reverse((loses_entries, own.len().min(COMPARISONS_MAX))), receiver)
+        let is_named = is_on_named_entry(focus, &decision.comparison);
+        (
+            Reverse((loses_entries, own.len().min(COMPARISONS_MAX))),
+            receiver,
+            !is_named,
+        )
     });
 }
 
