@@ -329,7 +329,9 @@ test("Duplicate adds a message and Drop removes one", async ({ page }) => {
 
 test("a message is delayed by dragging it back along its way @firefox", async ({ page }) => {
   const playground = await openMidWrite(page);
-  const flight = await playground.messageWithEntries();
+  // A selected request carries an outline, with which it covers most of a link between neighbors.
+  const crossesRing = ({ kind, from, to }) => kind === "entries" && Math.abs(from - to) === 2;
+  const flight = (await playground.messages()).find(crossesRing);
   const { id, arrivesUs, sentUs } = flight;
   const back = await seekAlongFlight(playground, flight, 0.1);
   const { x, y } = await seekAlongFlight(playground, flight, 0.5);

@@ -89,9 +89,13 @@ impl Flight<'_> {
             Pen::new(MUTED, 1.2)
         };
         let CurveRange { start, end } = self.route.line;
-        let route = is_selected.then(|| Mark::curve(self.route.curve.between(start, end), pen.with(Dash::Dotted)));
-        let ring = Mark::plate(self.glyph.bounds(self.at(now_us)).grown(4.0), 10.0, None, Some(pen));
-        route.into_iter().chain([ring]).collect()
+        let ring = self.glyph.bounds(self.at(now_us)).grown(4.0);
+        let route = is_selected.then(|| self.route.curve.between(start, end).outside(&[ring]));
+        let pieces = route.into_iter().flatten();
+        pieces
+            .map(|piece| Mark::curve(piece, pen.with(Dash::Dotted)))
+            .chain([Mark::plate(ring, 10.0, None, Some(pen))])
+            .collect()
     }
 
     /// Whether it is drawn faintly and without a trail. A heartbeat that carries an outline is not.

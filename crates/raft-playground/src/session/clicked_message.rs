@@ -9,7 +9,7 @@ use super::Session;
 use crate::director::scout::{GLANCE_US, STEPS_MAX};
 
 /// The result stays for this much cluster time after the arrival, while the reply is on its way.
-const RESULT_US: u64 = 2 * GLANCE_US;
+const RESULT_US: u64 = GLANCE_US;
 
 #[derive(Debug)]
 pub(super) struct ClickedMessage {
