@@ -74,6 +74,12 @@ export function needsChineseFont() {
 export const measurable = (languages) =>
   languages.filter((lang) => !lang.startsWith("zh") || !needs("a Chinese font").skip);
 
+/**
+ * A browser cancels an image that it no longer needs. The page's `<picture>` chooses its file anew whenever the window
+ * changes shape, even after it has been removed from the document.
+ */
+const isCanceledImage = (request) => request.resourceType() === "image" && /ABORTED/.test(request.failure()?.errorText);
+
 /** Collects a test's requests and background errors. */
 class Watch {
   #problems = [];
@@ -108,7 +114,8 @@ class Watch {
         this.#problems.push(`${response.status()}: ${response.url()}`);
     });
     page.on("requestfailed", (request) => {
-      if (own.has(request)) this.#problems.push(`failed: ${request.url()} ${request.failure()?.errorText}`);
+      if (!own.has(request) || isCanceledImage(request)) return;
+      this.#problems.push(`failed: ${request.url()} ${request.failure()?.errorText}`);
     });
   }
 
