@@ -101,6 +101,9 @@ fn reveal_open_example(menu: &Element) {
 
 /// In the search field, Enter opens the first result and the down arrow focuses it.
 fn on_search_key(event: &KeyboardEvent) {
+    if dom::is_for_input_method(event) {
+        return;
+    }
     let field = dom::target(event);
     let list = field.and_then(|field| field.parent_element());
     let first = |selector| dom::find(list.as_ref()?, selector)?.dyn_into::<HtmlElement>().ok();

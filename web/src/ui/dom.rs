@@ -130,3 +130,10 @@ pub(crate) fn typed_text(event: &Event) -> Option<String> {
         .ok()?
         .as_string()
 }
+
+/// Whether a key is meant for an input method. Safari ends the composition before it reports the last key, so only the
+/// key's code tells.
+pub(crate) fn is_for_input_method(event: &KeyboardEvent) -> bool {
+    const INPUT_METHOD_KEY_CODE: u32 = 229;
+    event.is_composing() || event.key_code() == INPUT_METHOD_KEY_CODE
+}

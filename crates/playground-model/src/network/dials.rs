@@ -32,7 +32,7 @@ pub struct Setting {
 }
 
 const MS_STOPS: [u64; 17] = [0, 1, 2, 4, 5, 10, 15, 20, 30, 50, 75, 100, 150, 200, 300, 500, 1_000];
-const PERCENT_STOPS: [u64; 11] = [0, 1, 2, 5, 10, 20, 30, 50, 70, 90, 100];
+const PERCENT_STOPS: [u64; 14] = [0, 1, 2, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 100];
 
 impl Dial {
     pub const ALL: [Dial; 6] = [

@@ -15,9 +15,6 @@ use super::close_menu;
 use crate::menus::controls::{KEY_EMS_MAX, RowState};
 use crate::ui::{dom, popover, translation};
 
-/// The `keyCode` of a key that an input method has handled.
-const INPUT_METHOD_KEY_CODE: u32 = 229;
-
 /// The arrow and its popover.
 pub(super) fn view(state: &RowState) -> Html {
     let name = words::own_request().text(state.ui.locale);
@@ -127,7 +124,7 @@ impl RequestForm {
         let on_input = move |event: InputEvent| Some(Message::Type(field, dom::typed_text(&event)?));
         let write = sender(ctx, draft.write());
         let on_key = move |event: KeyboardEvent| {
-            if is_enter(&event) {
+            if event.key() == "Enter" && !dom::is_for_input_method(&event) {
                 write.emit(event.into());
             }
         };
@@ -187,10 +184,4 @@ fn sender(ctx: &Context<RequestForm>, request: Result<Action, Field>) -> Callbac
         }
         Message::Checked(request.as_ref().err().copied())
     })
-}
-
-/// Whether the key is an Enter that is not meant for an input method. Safari ends the composition before it reports
-/// the key, so only the key's code tells.
-fn is_enter(event: &KeyboardEvent) -> bool {
-    event.key() == "Enter" && !event.is_composing() && event.key_code() != INPUT_METHOD_KEY_CODE
 }
