@@ -7,11 +7,13 @@
 //! back when it closes. It relies on each popover being its button's next sibling.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, Node};
+use web_sys::{Element, HtmlElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
 use crate::ui::dom;
+
+const ITEMS: &str = "button, a[href]";
 
 /// The button and its popover. `id` is unique within the playground, `title` explains the button if its label does not,
 /// and `key` is its keyboard shortcut.
@@ -32,7 +34,13 @@ pub(crate) fn with_class(
     let ontoggle = |event: Event| move_focus_on_toggle(&event);
     html! {
         <>
-            <button class={classes!("opens", class)} popovertarget={id} {title} aria-keyshortcuts={key}>
+            <button
+                class={classes!("opens", class)}
+                popovertarget={id}
+                {title}
+                aria-keyshortcuts={key}
+                onkeydown={|event: KeyboardEvent| on_opener_key(&event)}
+            >
                 { label }
                 <svg viewBox="0 0 10 6" aria-hidden="true"><path d="M1 1L5 5L9 1" /></svg>
             </button>
@@ -101,12 +109,22 @@ fn return_focus(closed: &Element) {
     }
 }
 
-/// The arrow keys move the focus from button to button.
+/// On a button that has opened a popover, the arrow keys move the focus into that popover.
+pub(crate) fn on_opener_key(event: &KeyboardEvent) {
+    if !dom::has_modifier(event)
+        && let Some(popover) = dom::target(event).and_then(|button| dom::find_near(&button, ".popover:popover-open"))
+        && move_focus(&popover, &event.key())
+    {
+        dom::consume(event);
+    }
+}
+
+/// The arrow keys move the focus from item to item.
 fn on_key(event: &KeyboardEvent) {
     if dom::has_modifier(event) {
         return;
     }
-    let button = dom::target(event).filter(|target| target.matches("button").unwrap_or(false));
+    let button = dom::target(event).filter(|target| target.matches(ITEMS).unwrap_or(false));
     let Some(content) = button.and_then(|button| button.closest(".popover").ok()?) else {
         return;
     };
@@ -116,15 +134,19 @@ fn on_key(event: &KeyboardEvent) {
     }
 }
 
-/// Moves the focus to another button in a list or menu: the arrow keys go to a neighbor and wrap around, and Home
-/// and End go to the first and last button. Returns whether `key` is a navigation key.
+/// Moves the focus to another visible item in a list or menu: the arrow keys go to a neighbor and wrap around, and Home
+/// and End go to the first and last item. Returns whether `key` is a navigation key.
 pub(crate) fn move_focus(list: &Element, key: &str) -> bool {
-    let Ok(items) = list.query_selector_all("button") else {
+    let Ok(found) = list.query_selector_all(ITEMS) else {
         return false;
     };
-    let active = dom::focused(list).map(Node::from);
-    let count = items.length();
-    let current = (0..count).find(|&index| items.item(index) == active);
+    let items: Vec<Element> = (0..found.length())
+        .filter_map(|index| found.item(index)?.dyn_into::<Element>().ok())
+        .filter(|item| dom::bounds(item).width() > 0.0)
+        .collect();
+    let focused = dom::focused(list);
+    let count = items.len();
+    let current = items.iter().position(|item| Some(item) == focused.as_ref());
     let next = match key {
         "ArrowDown" | "ArrowRight" => current.map_or(0, |current| (current + 1) % count),
         "ArrowUp" | "ArrowLeft" => current.map_or(0, |current| (current + count - 1) % count),
@@ -132,8 +154,8 @@ pub(crate) fn move_focus(list: &Element, key: &str) -> bool {
         "End" => count.saturating_sub(1),
         _ => return false,
     };
-    if let Some(item) = items.item(next) {
-        dom::focus(&item);
+    if let Some(item) = items.get(next) {
+        dom::focus(item);
     }
     true
 }
