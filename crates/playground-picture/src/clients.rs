@@ -90,7 +90,7 @@ impl Picture {
         let width_max = place.width - PADDING;
         let name = self.client_name(client, missed_write, width_max + NAME_OVERHANG);
         let has_two_lines = place.height > TWO_LINES_EMS * font.size();
-        if has_two_lines && let Some((wordings, color)) = self.status_wordings(client) {
+        if has_two_lines && let Some((wordings, color)) = self.status_wordings(client, width_max) {
             let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
             let half_line = Point::new(0.0, font.size() * HALF_LINE_EMS);
             marks.push(Mark::stamp(name, place.center() - half_line));
@@ -125,13 +125,15 @@ impl Picture {
 
     /// The wordings and the color of a client's status line, which shows a refusal, or else the last answer, or else
     /// the pending call. Returns `None` if the client has none of these.
-    fn status_wordings(&self, client: &ClientView) -> Option<(Vec<String>, Shade)> {
+    fn status_wordings(&self, client: &ClientView, width_max: f64) -> Option<(Vec<String>, Shade)> {
         if let Some(server) = client.refused_by {
             return Some((vec![self.localize(&words::refused_by(server))], BAD));
         }
         if let Some(answer) = client.shown_answer() {
-            let wordings = ANSWER_FORMS.map(|form| self.answer_wording(client, answer, form));
-            return Some((wordings.into(), answer_color(client, answer)));
+            return Some((
+                self.answer_wordings(client, answer, width_max),
+                answer_color(client, answer),
+            ));
         }
 
         let call = client.call.as_ref()?;
@@ -139,15 +141,27 @@ impl Picture {
         Some((wordings.map(|text| self.localize(&text)).into(), MUTED))
     }
 
-    /// Words an answer, and adds what is wrong with it, if anything.
-    fn answer_wording(&self, client: &ClientView, answer: &AnswerView, form: AnswerForm) -> String {
-        let text = self.answer_words(answer, form.is_long, form.value_width_max);
-        match client.flaw {
-            Some(Flaw::Stale) => self.localize(&words::stale(&text)),
-            Some(Flaw::Wrong) => self.localize(&words::wrong(&text)),
-            Some(Flaw::Lost) => self.localize(&words::lost(&text)),
-            None => text,
-        }
+    /// Words an answer, and adds what is wrong with it, if anything. That word is the last to go.
+    fn answer_wordings(&self, client: &ClientView, answer: &AnswerView, width_max: f64) -> Vec<String> {
+        let wordings = ANSWER_FORMS.map(|form| self.answer_words(answer, form.is_long, form.value_width_max));
+        let Some(flaw) = client.flaw else {
+            return wordings.into();
+        };
+        let with_flaw = |text: &str| {
+            self.localize(&match flaw {
+                Flaw::Stale => words::stale(text),
+                Flaw::Wrong => words::wrong(text),
+                Flaw::Lost => words::lost(text),
+            })
+        };
+        let [.., shortest] = &wordings;
+        let gist = match answer {
+            AnswerView::Value { value: Some(value), .. } => value,
+            _ => shortest.as_str(),
+        };
+        let font = self.ring.metrics().note;
+        let gist = font.shortened(gist, width_max - font.width(&with_flaw("")));
+        wordings.iter().chain([&gist]).map(|text| with_flaw(text)).collect()
     }
 }
 

@@ -11,7 +11,7 @@ use raft_playground::session::Action;
 
 use super::{START, after_start, assert_says, picture, step_until};
 use crate::controls::Controls;
-use crate::picture::{draw, session_at, still};
+use crate::picture::{draw, session_at, still, words};
 
 #[test]
 fn a_write_can_be_followed_from_the_client_and_back() {
@@ -103,4 +103,23 @@ fn a_value_stays_text() {
     session.update(write);
     let svg = draw(&mut session, &still(Still::SIZE, Lang::En)).to_string();
     assert!(svg.contains("&lt;b&gt;=&amp;\u{fffd}") && !svg.contains("<b>"), "{svg}");
+}
+
+#[test]
+fn a_stale_answer_says_so_however_long_it_is() {
+    for value in ["blue", "a_value_that_no_box_could_hold"] {
+        let script = format!(
+            "at 200 ms: write color={value} by c1 to S2
+at 300 ms: partition S1 | S2, S3, S4, S5; write color=red by c1 to S2
+at 400 ms: read color locally by c1 to S1"
+        );
+        let session = &mut after_start(&script, 440);
+        for size in [(382.0, 316.0), (838.0, 453.0)] {
+            let svg = draw(session, &still(size, Lang::En));
+            assert!(
+                words(&svg).iter().any(|word| word.text.ends_with("(stale)")),
+                "{size:?}"
+            );
+        }
+    }
 }
