@@ -57,7 +57,7 @@ for (const [theme, lang] of [
       "#settings": () => openMenu("settings"),
       "#request-form": () => openMenu("request-form"),
       "#main-menu": () => openMenu("main-menu"),
-      "#rules": () => playground.fromMenu(text("rules.rules")),
+      "#rules": () => playground.fromMenu(text("rules.break_a_rule")),
       "#share": () => openMenu("share"),
       "#examples": () => openMenu("examples"),
       ".example": async () => {
@@ -176,7 +176,7 @@ for (const lang of ["en", "zh-CN"]) {
       if (!isPortraitPhone) continue;
 
       // On a phone, a menu opens the rules' tab.
-      await playground.fromMenu(text("rules.rules"));
+      await playground.fromMenu(text("rules.break_a_rule"));
       await playground.button(text("clauses.open")).click();
       await expect(playground.host.locator(".rule-sheet")).toBeVisible();
       await expectSoundLayout("the rules");

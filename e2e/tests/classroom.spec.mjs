@@ -37,7 +37,7 @@ test("in lecture mode, a note and the menus fit and can be read from the back ro
     .poll(() => playground.host.locator(".words-of-author").evaluate(hiddenPixels), "a note of five lines")
     .toBe(0);
 
-  for (const menu of [t("examples.examples"), t("rules.rules"), t("cluster.partition"), t("lesson.lesson")]) {
+  for (const menu of [t("examples.examples"), t("rules.break_a_rule"), t("cluster.partition"), t("lesson.lesson")]) {
     await playground.button(menu).click();
     await expect(playground.host.locator(":popover-open")).toBeInViewport({ ratio: 0.99 });
     expect(await playground.host.evaluate(smallestLetter), menu).toBeGreaterThanOrEqual(LEGIBLE_MIN);

@@ -8,7 +8,7 @@ const ONE_VOTE = startingWith(t("clauses.one_vote"));
 test("a rule lights up with its server and source code, and a click switches it off", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 0);
-  await playground.fromMenu(t("rules.rules"));
+  await playground.fromMenu(t("rules.break_a_rule"));
   await playground.button(t("clauses.open")).click();
   await playground.shape(3).focus();
   await page.keyboard.press("t");
@@ -24,6 +24,21 @@ test("a rule lights up with its server and source code, and a click switches it 
   expect((await playground.snapshot()).rulesOff).toEqual(["one-vote-per-term"]);
   await page.keyboard.press("Control+z");
   await expect(rule).toHaveAttribute("aria-checked", "true");
+});
+
+test("a rule that is off says what it takes to do harm, and offers its example", async ({ page }) => {
+  const playground = await Playground.openWithLeader(page, "index.html?seed=7&rules-off=persist-vote");
+  const notice = playground.host.locator(".rule-off");
+  await expect(notice).toContainText(t("harm.persist_vote"));
+  await playground.host.getByRole("tab", { name: t("rules.rules") }).click();
+  const shared = playground.host.getByRole("switch", { name: t("clauses.shared_switch") });
+  await expect(shared).toHaveCount(2);
+  await shared.last().click();
+  await expect(notice).toContainText(t("harm.majority"));
+
+  await notice.getByRole("button", { name: t("examples.what_breaks") }).click();
+  await expect(page).toHaveURL(/example=majority/);
+  await expect(notice).toHaveCount(0);
 });
 
 test("in an article, commands switch rules off and the reader sees what breaks", async ({ page }) => {

@@ -81,7 +81,7 @@ test("toggling a rule or opening the sequence diagram does not move any button",
     buttons.evaluateAll((all) => all.map((button) => JSON.stringify(button.getBoundingClientRect())));
   const before = await positions();
   await playground.host.getByRole("tab", { name: t("sequence.tab") }).click();
-  await playground.fromMenu(t("rules.rules"));
+  await playground.fromMenu(t("rules.break_a_rule"));
   await playground.host.getByRole("switch").first().click();
   await expect(playground.host.locator(".warning")).not.toBeEmpty();
   expect(await positions()).toEqual(before);

@@ -134,7 +134,7 @@ test("a wrong name in a link is reported", async ({ page }) => {
 
 test("a rule example shows a violation with the rule off and none with it on", async ({ page }) => {
   const playground = await Playground.openPaused(page);
-  await playground.fromMenu(t("rules.rules"));
+  await playground.fromMenu(t("rules.break_a_rule"));
   await playground.host
     .locator("#rules")
     .getByRole("button", { name: t("examples.what_breaks") })

@@ -88,8 +88,8 @@ test("the completed first steps belong to the current cluster", async ({ page })
   await expectFirstWriteCommitted(playground);
 
   await playground.writeButton().click();
-  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 2, 8));
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 2, 6));
   await playground.fromMore(t("controls.new_cluster"));
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 1, 8));
+  await expect(guide.locator(".instruction")).toContainText(t("examples.step_in_short", 1, 6));
 });

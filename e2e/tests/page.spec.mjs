@@ -1,7 +1,7 @@
 // The full page: the first minute, the URL, and startup failures.
 //
-// The "first steps" are four buttons that suggest what a newcomer can try. In their order, they crash the leader, write
-// a value, cut the leader off and go back in time. They appear after the user's first action, such as a write.
+// The "first steps" are the lesson under Start here. Its instructions appear after the user's first action, such as a
+// write.
 
 import { holdRequests } from "../network.mjs";
 import { ANY, t, zh } from "../texts.mjs";
@@ -15,10 +15,10 @@ test("without a majority, the first steps say how to restart a server", async ({
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   const step = playground.host.locator(".first-steps .instruction button");
   for (const server of [1, 2, 3]) await playground.shape(server).click();
-  await expect(step).toHaveText(t("first_steps.restart_one"));
+  await expect(step).toHaveText(t("first_steps.restart", 1));
 
   await step.click();
-  await expect(step).not.toHaveText(t("first_steps.restart_one"));
+  await expect(step).not.toHaveText(t("first_steps.restart", ANY));
   const { servers } = await playground.snapshot();
   expect(servers.filter(({ role }) => role === "crashed")).toHaveLength(2);
 });
@@ -32,16 +32,17 @@ test("the way back to an example stays visible below a panel", async ({ page }) 
   await expect(playground.host.locator(".example")).toContainText("which entry will stay");
 });
 
-test("a first step clicked too early waits for a leader", async ({ page }) => {
+test("without a leader, the first steps do not offer to crash one", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 100_000);
   await playground.writeButton().click();
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   const step = playground.host.locator(".first-steps .instruction button");
-  await step.click();
-  await expect(step).toContainText(t("first_steps.await_leader"));
-
+  await expect(step).toHaveText(t("first_steps.play_for_leader"));
   await playground.hurry();
+  await step.click();
+  await expect(step).toHaveText(t("first_steps.crash_leader", ANY));
+  await step.click();
   await expect(playground.host.locator(".first-steps")).toContainText(t("first_steps.replaced", ANY, ANY));
 });
 

@@ -111,7 +111,7 @@ test.describe("Start here", () => {
     await expect(instruction(page)).toHaveText(t("examples.next"));
     await playground.writeButton().click();
     await playUntilPaused(page, playground);
-    await expect(counter(page)).toHaveText(t("examples.step_in_short", 3, 8));
+    await expect(counter(page)).toHaveText(t("examples.step_in_short", 3, 6));
   });
 
   test("a reload keeps the conclusion and the retry", async ({ page }) => {
@@ -126,6 +126,24 @@ test.describe("Start here", () => {
     await expect(guide).toHaveText(text);
     await follow(page, playground);
     await expect(guide).toContainText(t("first_steps.retried", "x=4", ANY));
+  });
+
+  test("the lesson lets go of random faults, and one button takes it up again", async ({ page }) => {
+    const playground = await crashLeader(page, "index.html");
+    await playUntilPaused(page, playground);
+    const guide = page.locator(".first-steps");
+    const text = await guide.textContent();
+    await playground.button(t("cluster.settings")).click();
+    await page.getByRole("tab", { name: t("cluster.network_tab") }).click();
+    await page.getByRole("switch", { name: t("cluster.random_faults") }).click();
+    await page.keyboard.press("Escape");
+    await playFrames(page, 30);
+    await expect(instruction(page)).toHaveText(t("first_steps.resume"));
+    await expect(counter(page)).toBeEmpty();
+
+    await instruction(page).click();
+    await expect(guide).toHaveText(text);
+    await expect(page.locator(".random-faults")).toHaveCount(0);
   });
 
   test("two servers are too few to cut the leader off", async ({ page }) => {

@@ -104,7 +104,7 @@ test("on a phone a menu opens next to its button, and a submenu replaces it", as
   for (const [key, id] of [
     ["share.share", "#share"],
     ["cluster.settings", "#settings"],
-    ["rules.rules", "#rules"],
+    ["rules.break_a_rule", "#rules"],
     ["lesson.lesson", "#lesson"],
   ]) {
     const name = t(key);

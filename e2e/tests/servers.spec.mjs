@@ -91,7 +91,7 @@ test("a warning is shown while any rule is off", async ({ page }) => {
   const { playground } = await openWithLeader(page);
   const warning = playground.host.locator("header .warning:visible");
   await expect(warning).toHaveCount(0);
-  await playground.fromMenu(t("rules.rules"));
+  await playground.fromMenu(t("rules.break_a_rule"));
   const rules = playground.host.locator(".rules");
   await rules.getByRole("switch").first().click();
   await expect(warning).toHaveText(t("rules.not_raft", 1), { useInnerText: true });

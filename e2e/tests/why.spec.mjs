@@ -191,7 +191,7 @@ test("a violation pauses playback, opens the guarantees, and names the disabled 
   const playground = await Playground.openPaused(page, "index.html?seed=15");
   // Before the first election.
   await playground.call("seek", 50_000);
-  await playground.fromMenu(t("rules.rules"));
+  await playground.fromMenu(t("rules.break_a_rule"));
   await playground.host.getByRole("switch", { name: startingWith(t("rules.one_vote_per_term")) }).click();
   await page.keyboard.press("Escape");
   await expect(playground.host.locator(".verdict")).toContainText(t("properties.all_hold", 9));

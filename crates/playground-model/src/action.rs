@@ -204,9 +204,12 @@ pub enum Action {
     },
     /// Pauses and compares the current branch with this one; `None` ends the comparison.
     Compare(Option<usize>),
-    /// Performs the next stage of a first step, given by its index in
-    /// [`Scene::first_steps`](super::Scene::first_steps).
-    TakeFirstStep(usize),
+    /// Carries out the instruction in [`Scene::first_steps`](super::Scene::first_steps), and plays.
+    TakeFirstStep,
+    /// Ends the reader's experiment, and returns to where they left the first steps.
+    ResumeFirstSteps,
+    /// Pauses just before the network was last healed.
+    RewindFirstSteps,
     /// Opens an example and runs to its first stop, or goes to a later one.
     OpenExample {
         example: Rc<Example>,
@@ -352,6 +355,7 @@ impl Action {
             | Action::Resume
             | Action::GoToStop(_)
             | Action::ReturnToExample
+            | Action::RewindFirstSteps
             | Action::Reply(ExerciseInput::Choose(_) | ExerciseInput::Predict(_))
             | Action::Forward
             | Action::Backward => Scope::Time,
@@ -377,15 +381,14 @@ impl Action {
             | Action::ToggleSwitch(_)
             | Action::SwitchAllRulesOn
             | Action::Do(_)
-            | Action::DoAll(_)
-            | Action::TakeFirstStep(0) => Scope::Cluster,
+            | Action::DoAll(_) => Scope::Cluster,
 
-            // The first of the first steps only crashes the leader. The others count as changes to the history.
             Action::Undo
             | Action::ToggleRandomFaults
             | Action::CycleBranches
             | Action::SwitchBranch(_)
-            | Action::TakeFirstStep(1..) => Scope::History,
+            | Action::TakeFirstStep
+            | Action::ResumeFirstSteps => Scope::History,
 
             Action::OpenExample { .. } | Action::OpenProof(_) | Action::OpenOutage(_) => Scope::Example,
 

@@ -115,6 +115,11 @@ impl Clause {
         })
     }
 
+    /// Says so if the clause's switch governs another clause too.
+    pub fn note(self) -> Option<Text> {
+        (self.rule() == Some(Rule::Majority)).then(words::shared_switch)
+    }
+
     /// The lines of `raft-core` that usually execute the clause.
     pub fn source(self) -> &'static Source {
         match self {
@@ -174,5 +179,20 @@ pub struct Lights {
 impl Lights {
     pub fn of(&self, clause: Clause) -> Option<&Light> {
         self.lit.iter().find(|light| light.act.clause == clause)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn exactly_the_clauses_that_share_a_switch_say_so() {
+        let clauses = || CLAUSE_GROUPS.iter().flat_map(|(_, clauses)| clauses.iter());
+        for clause in clauses() {
+            let shares_switch =
+                |other: &Clause| other != clause && other.rule().is_some() && other.rule() == clause.rule();
+            assert_eq!(clause.note().is_some(), clauses().any(shares_switch), "{clause:?}");
+        }
     }
 }

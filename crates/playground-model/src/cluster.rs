@@ -107,6 +107,8 @@ pub struct ClusterSettings {
     pub switches: [(Switch, bool, Option<Text>); 5],
     /// The rules of Raft that are switched off.
     pub off: Vec<Rule>,
+    /// The one among them that was switched off last.
+    pub last_off: Option<Rule>,
     /// Whether entries show only their terms, because the servers started with given logs that name no commands.
     pub shows_only_terms: bool,
     /// `None` in a trace.
@@ -117,6 +119,8 @@ pub struct ClusterSettings {
 /// The ways to grow or shrink the running cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberChanges {
+    /// How many members there are now.
+    pub members: u64,
     pub add: MenuItem,
     /// Each server, with the item that removes it.
     pub remove: Vec<(u64, MenuItem)>,
@@ -141,6 +145,7 @@ impl Default for ClusterSettings {
             snapshot_every: 0,
             switches: Switch::ALL.map(|switch| (switch, false, None)),
             off: Vec::new(),
+            last_off: None,
             shows_only_terms: false,
             member_changes: None,
             degradation: Degradation::default(),

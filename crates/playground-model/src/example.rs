@@ -202,6 +202,8 @@ pub struct Outline {
     pub awaited: Awaited,
     /// Whether a write gets a line for each stage, even if it is not the first one.
     pub explains_write: bool,
+    /// Whether restarts only set the stage, so that their lines need not say which entries the crash has cost.
+    pub restarts_in_passing: bool,
     /// Whether the way leads to a question without answering an earlier one, so that a verdict could give it away.
     pub leads_to_question: bool,
 }

@@ -1,5 +1,5 @@
-//! The *first steps* are four tasks that the page suggests to a new user, such as crashing the leader. Each step goes
-//! through several stages, which tell the user what to do or wait for next.
+//! The *first steps* are the lesson under Start here: six instructions, from crashing the leader to a client's retry,
+//! and a summary.
 
 use std::rc::Rc;
 
@@ -7,67 +7,82 @@ use playground_text::Text;
 
 use super::exercise::Hint;
 
+/// How many numbered instructions the lesson has.
+pub const INSTRUCTIONS: u64 = 6;
+
 /// How far the film of the reader's last step has got.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Told {
-    UnderWay,
-    Over {
-        /// What the step has shown, in one sentence.
-        conclusion: Text,
-        /// The write that its client will send again when playback goes on.
-        retry: Option<Rc<str>>,
+pub struct Told {
+    /// What the step has shown, in one sentence. `None` while the film is under way.
+    pub conclusion: Option<Text>,
+    /// Explains something that the picture shows for the first time.
+    pub note: Option<Text>,
+}
+
+/// What the lesson asks of the reader, or offers them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Prompt {
+    /// The reader has not done anything yet.
+    #[default]
+    Invitation,
+    Instruction {
+        /// One more than the number of instructions that are done.
+        number: u64,
+        instruction: Instruction,
     },
+    /// The reader has just carried out the last instruction.
+    Summary,
+    /// The lesson is finished, and the reader has gone back in time.
+    Rewound,
+    /// The lesson is finished, and the reader has moved on.
+    Finished { can_rewind: bool },
+    /// The reader is experimenting, so the lesson asks for nothing.
+    Suspended,
 }
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct FirstStep {
-    /// Whether the user has completed the step in this cluster.
-    pub is_done: bool,
-    pub stage: Stage,
+/// What to do next. Servers are given by their numbers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Instruction {
+    CrashLeader(u64),
+    Write,
+    /// Restart the servers that are `down`, and put the leader in a minority.
+    CutOff {
+        leader: u64,
+        down: Vec<u64>,
+    },
+    /// Write to the majority's leader and to the leader that is cut off.
+    WriteToBoth([u64; 2]),
+    /// Write to this leader; the other one has had its write.
+    WriteTo(u64),
+    Heal,
+    /// Play on, so that the client sends this write again.
+    Retry(Rc<str>),
+    /// Too few servers are running for a majority.
+    Restart(u64),
+    /// The cluster is too small to cut its leader off.
+    StartOver,
+    Wait(Awaited),
 }
 
-impl FirstStep {
-    /// Points out the button that the step needs next, if the reader might not find it. `leader` is the newest leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Awaited {
+    Leader,
+    SecondLeader,
+    /// The writes that are under way.
+    Writes,
+    /// The repair of the logs after a partition.
+    Repair,
+}
+
+impl Instruction {
+    /// Points out the button that does the same, if the reader might not find it. `leader` is the newest leader.
     pub fn hint(&self, leader: Option<u64>) -> Option<Hint> {
-        match self.stage {
-            Stage::Heal | Stage::NoMajority(Intervention::Heal) => Some(Hint::Heal),
-            _ if self.is_done => None,
-            Stage::WriteToBoth(_) => Some(Hint::WriteToBoth),
-            Stage::WriteTo(server) if leader == Some(server) => Some(Hint::Write),
-            Stage::WriteTo(server) => Some(Hint::WriteTo(server)),
+        match *self {
+            Instruction::Heal => Some(Hint::Heal),
+            Instruction::WriteToBoth(_) => Some(Hint::WriteToBoth),
+            Instruction::WriteTo(server) if leader == Some(server) => Some(Hint::Write),
+            Instruction::WriteTo(server) => Some(Hint::WriteTo(server)),
             _ => None,
         }
     }
-}
-
-/// What comes next in a step. Servers are given by their numbers.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Stage {
-    /// The step has not started yet.
-    #[default]
-    Begin,
-    /// The step needs a leader, either to begin or to replace the one that has crashed.
-    AwaitLeader,
-    /// A leader is cut off, and the other side has not elected its own leader yet.
-    AwaitSecondLeader,
-    /// The user should write to the majority's leader and to the leader that is cut off.
-    WriteToBoth([u64; 2]),
-    /// The user should write to this leader, which has not received a write yet.
-    WriteTo(u64),
-    /// Both leaders have received a write.
-    AwaitCommit,
-    Heal,
-    /// The cursor is in the past, and the user should now change something. The intervention is a suggestion.
-    ChangePast(Intervention),
-    /// There is no running, connected majority until this change is made.
-    NoMajority(Intervention),
-}
-
-/// A change to the cluster with a visible effect.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Intervention {
-    Crash(u64),
-    Heal,
-    /// Restart all crashed servers.
-    Restart,
 }

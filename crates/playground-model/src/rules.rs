@@ -1,6 +1,6 @@
 //! The rules of Raft that can be switched off, with their texts.
 
-use playground_text::{Text, rules};
+use playground_text::{Text, harm, rules};
 use raft_core::Rule;
 
 pub type Heading = fn() -> Text;
@@ -132,6 +132,44 @@ pub fn rule_texts(rule: Rule) -> [Text; 2] {
     }
 }
 
+/// What it takes for the lack of a rule to do harm.
+pub fn harm_without(rule: Rule) -> Text {
+    match rule {
+        Rule::OneVotePerTerm => harm::one_vote_per_term(),
+        Rule::PersistVote => harm::persist_vote(),
+        Rule::RecordOwnVote => harm::record_own_vote(),
+        Rule::MatchVoteTerm => harm::match_vote_term(),
+        Rule::DistinctVotes => harm::distinct_votes(),
+        Rule::Majority => harm::majority(),
+        Rule::LogUpToDate => harm::log_up_to_date(),
+        Rule::CompareTermFirst => harm::compare_term_first(),
+        Rule::CommitOwnTermOnly => harm::commit_own_term_only(),
+        Rule::AdoptHigherTerm => harm::adopt_higher_term(),
+        Rule::RefuseLowerTerm => harm::refuse_lower_term(),
+        Rule::CheckPreviousEntry => harm::check_previous_entry(),
+        Rule::TruncateOnlyOnConflict => harm::truncate_only_on_conflict(),
+        Rule::BoundCommitByMatch => harm::bound_commit_by_match(),
+        Rule::AcknowledgeOnlyTheRequest => harm::acknowledge_only_the_request(),
+        Rule::HintIsNotMatch => harm::hint_is_not_match(),
+        Rule::PersistBeforeAcknowledge => harm::persist_before_acknowledge(),
+        Rule::WriteTermWithEntries => harm::write_term_with_entries(),
+        Rule::ConfirmLeadershipForReads => harm::confirm_leadership_for_reads(),
+        Rule::OwnTermBeforeReads => harm::own_term_before_reads(),
+        Rule::LeaseMargin => harm::lease_margin(),
+        Rule::OwnTermBeforeMembership => harm::own_term_before_membership(),
+        Rule::OverlappingMajorities => harm::overlapping_majorities(),
+        Rule::OnlyVotersCount => harm::only_voters_count(),
+        Rule::KeepMatchingSuffix => harm::keep_matching_suffix(),
+        Rule::ConfigurationWhenAppended => harm::configuration_when_appended(),
+        Rule::DeduplicateRetries => harm::deduplicate_retries(),
+        Rule::RandomizedTimeouts => harm::randomized_timeouts(),
+        Rule::EqualLogsMayWin => harm::equal_logs_may_win(),
+        Rule::KeepTimerOnDeniedVote => harm::keep_timer_on_denied_vote(),
+        Rule::NoOpPerTerm => harm::no_op_per_term(),
+        Rule::AnswerStaleLeaders => harm::answer_stale_leaders(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -144,6 +182,7 @@ mod tests {
                 rule_texts(rule).map(|text| text.name()),
                 [&*name, &*format!("without_{name}")]
             );
+            assert_eq!(harm_without(rule).name(), name);
         }
     }
 }

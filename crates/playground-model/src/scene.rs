@@ -14,7 +14,7 @@ use super::cluster::ClusterSettings;
 use super::details::Details;
 use super::example::{OpenExample, Stop};
 use super::exercise::{Hint, Subject};
-use super::first_steps::{FirstStep, Told};
+use super::first_steps::{Prompt, Told};
 use super::menu::ServerMenu;
 use super::network::Setting;
 use super::practice::{AttemptResult, Practice, Prediction};
@@ -84,7 +84,7 @@ pub struct Scene {
     pub undo: Option<Text>,
     /// The four steps are: commit a write; crash a leader; cut a leader off from the majority and write to both sides;
     /// go back in time and change something.
-    pub first_steps: [FirstStep; 4],
+    pub first_steps: Prompt,
     /// What the reader's last step has led to.
     pub told: Option<Told>,
     /// `None` while random faults are off.

@@ -123,8 +123,6 @@ pub struct Leader {
     pub duty: Option<Duty>,
     /// Whether the leader was just elected: nothing has been done to the cluster or written to it since.
     pub is_new: bool,
-    /// Whether its log has an uncommitted write from the user.
-    pub has_pending_write: bool,
 }
 
 /// Whether a leader can do its job, and if not, why.

@@ -9,6 +9,7 @@ crate::texts! {
         "节点每执行一条规则，这条规则就会亮起，对应的源码显示在这里。点一下开关，看看少了它会怎样。";
     code = "Code for this rule", "规则对应的代码";
     always_on = "This rule cannot be switched off.", "这条规则不能关闭。";
+    shared_switch = "One switch for elections and commits", "选举和提交共用这个开关";
     followed(servers: Vec<crate::Text>) = "{servers}: ", "{servers}：";
     lacked(servers: Vec<crate::Text>) = "{servers} broke the rule: ", "{servers} 没有遵守：";
     figure_2 = "Fig. 2", "图 2";

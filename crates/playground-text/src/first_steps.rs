@@ -11,9 +11,8 @@ crate::texts! {
     invitation_without_leader = "Wait for a leader, then crash it.", "等选出 Leader，再让它宕机。";
     invitation_while_paused = "Press Play, and the servers will elect a leader.", "点“播放”，节点就会选出 Leader。";
     write = "Write a value and watch it commit", "写入一个值，看它如何提交";
-    crash_leader = "Crash the leader", "让 Leader 宕机";
+    crash_leader(leader) = "Crash the leader, {leader:name}", "让 Leader {leader:name} 宕机";
     cut_off_leader = "Cut the leader off from the majority", "把 Leader 与多数节点隔开";
-    go_back = "Go back in time, or drag the timeline", "回到过去，也可以拖动时间轴";
     done = "done", "已完成";
     to_do = "not done yet", "尚未完成";
     read_the_tutorial = "Learn Raft in 30 minutes", "30 分钟读懂 Raft";
@@ -22,19 +21,23 @@ crate::texts! {
     comparison_address = "compare.html", "compare.zh.html";
     tutorial_address = "learn.html", "learn.zh.html";
     // What to do next in a step. Each must fit on one line on a phone, so that the steps do not shift.
-    restart_and_cut_off = "Restart all servers, then cut off the leader", "重启宕机的节点，再隔离 Leader";
+    restart_and_cut_off(down: Vec<crate::Text>) = "Restart {down}, then cut off the leader", "重启 {down}，再隔离 Leader";
     too_few_servers = "Too few servers to split: start over with five", "节点太少，分不出多数派：换成五个重来";
-    restart_one = "Restart a crashed server", "重启一个宕机的节点";
+    restart(server) = "Restart {server:name}", "重启 {server:name}";
     await_leader = "Wait for a leader", "等节点选出 Leader";
     await_second_leader = "Wait for a second leader", "等另一侧选出新的 Leader";
     write_to_both(new, old) = "Write to both leaders, {new:name} and {old:name}", "向两个 Leader {new:name} 和 {old:name} 各写入一个值";
     write_to(other) = "Now write to the other leader, {other:name}, too", "再向另一个 Leader {other:name} 写入一个值";
-    await_commit = "Watch which write gets committed", "看看哪一个写入会被提交";
+    await_writes = "Watch what gets committed", "看看什么会被提交";
+    await_repair = "Watch the leader repair the logs", "看 Leader 修复日志";
+    play_for_leader = "Play, and wait for a leader", "继续播放，等节点选出 Leader";
+    play_for_second_leader = "Play, and wait for a second leader", "继续播放，等另一侧选出 Leader";
+    play_for_writes = "Play, and watch what gets committed", "继续播放，看看什么会被提交";
+    play_for_repair = "Play, and watch the logs get repaired", "继续播放，看 Leader 修复日志";
     heal = "Now heal the network", "现在恢复网络";
     retry(write: &str) = "Let the client try {write} again", "让客户端重试 {write}";
-    crash_in_past(server) = "Now change the past: crash {server:name}", "这里是过去。做点改变：让 {server:name} 宕机";
-    heal_in_past = "Now change the past: heal the network", "这里是过去。做点改变：恢复网络";
-    restart_in_past = "Change the past: restart the crashed servers", "这里是过去。做点改变：重启宕机的节点";
+    resume = "Back to the lesson", "回到入门引导";
+    term = "Terms number the elections, and a higher term wins.", "任期就是选举的轮次，以更高的任期为准。";
     // What a step has shown.
     replaced(old, new) = "The cluster survived {old:name}’s crash, because a majority was left to elect {new:name}.",
         "{old:name} 宕机也不要紧：剩下的节点仍然过半，选出了 {new:name}。";
@@ -63,6 +66,12 @@ crate::texts! {
         "你回到了过去；之后发生的事都还在，保存在分支 {branch}。";
     branched(new, old) = "You changed the past, so this is branch {new}; the earlier history is kept as branch {old}.",
         "你改变了过去，现在是分支 {new}；原来的历史保留在分支 {old}。";
-    all_done = "That’s Raft: elections and a log, both decided by majority. Next, open Menu › Rules and choose “Show me what breaks”.",
-        "这就是 Raft：选举、日志复制，两者都要过半数。接下来，打开“菜单 › 规则”，关掉一条，看看会出什么问题。";
+    // The end.
+    summary_of_election = "A majority replaced the crashed leader.", "Leader 宕机后，过半节点选出了新的。";
+    summary_of_commit = "Only what a majority stored was committed.", "只有过半节点存下的写入才会提交。";
+    summary_of_partition = "Even with two leaders, no commit was lost.", "即使有两个 Leader，已提交的也没有丢。";
+    rewind = "Rewind and try something else", "回到过去，换个做法";
+    try_something_else = "Now try something else.", "现在换个做法试试。";
+    try_crashing(leader) = "Try something else: crash {leader:name}.", "换个做法：让 {leader:name} 宕机。";
+    tutorial = "Read the tutorial", "阅读教程";
 }

@@ -45,6 +45,7 @@ pub use usage::unused;
 crate::topics! {
     controls,
     first_steps,
+    harm,
     headline,
     beats,
     comparison,

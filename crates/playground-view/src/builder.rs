@@ -11,7 +11,7 @@ use std::rc::Rc;
 use playground_model::cluster::ClusterSettings;
 use playground_model::details::Details;
 use playground_model::{Activity, Scene, Selection};
-use raft_sim::{Timeline, World};
+use raft_sim::Timeline;
 
 use super::clients::{LatestAnswers, clients_with_answers};
 use super::copies::{commits, copies};
@@ -29,7 +29,7 @@ use super::session_view::SessionView;
 use super::shared::{shared, shared_rc, shared_str};
 use super::tails::tails;
 use super::zones::zones;
-use crate::cluster::cluster_settings;
+use crate::cluster::{cluster_settings, last_rule_off};
 use crate::details::selection_details;
 use crate::explain::story::Narrator;
 use crate::failure_table::failure_table;
@@ -136,7 +136,7 @@ impl SceneBuilder {
         }
         Scene {
             settings: shared(&last.settings, links::settings(world)),
-            cluster: cluster(world, &last.cluster),
+            cluster: cluster(timeline, &last.cluster),
             clients: shared(&last.clients, ring.activity.clients.clone()),
             story: shared(&last.story, story.cloned().collect()),
             story_before: narrator.count_before_latest(world.events()),
@@ -150,7 +150,7 @@ impl SceneBuilder {
             can_go_back: view.can_go_back,
             marked: view.marked,
             undo: view.undo.clone(),
-            first_steps: view.first_steps,
+            first_steps: view.first_steps.clone(),
             told: view.told.clone(),
             random_faults: view.random_faults,
             example: view.example.clone(),
@@ -176,8 +176,11 @@ impl SceneBuilder {
     }
 }
 
-fn cluster(world: &World, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {
-    let cluster = cluster_settings(world);
+fn cluster(timeline: &Timeline, last: &Rc<ClusterSettings>) -> Rc<ClusterSettings> {
+    let cluster = ClusterSettings {
+        last_off: last_rule_off(timeline),
+        ..cluster_settings(timeline.world())
+    };
     if cluster == **last {
         last.clone()
     } else {

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use playground_model::cluster::{ClusterSettings, Switch};
 use playground_text::{Text, cluster};
-use raft_core::SettingsError;
-use raft_sim::{Command, Config, World};
+use raft_core::{Rule, SettingsError};
+use raft_sim::{Command, Config, Timeline, World};
 
 use crate::degradation::degradation;
 use crate::menu::member_changes;
-use crate::queries::disabled_rules;
+use crate::queries::{disabled_rules, past_commands};
 
 /// Explains why the settings are invalid.
 pub fn refusal(error: SettingsError) -> Text {
@@ -34,6 +34,19 @@ pub fn toggle(switch: Switch, world: &World) -> Result<Command, SettingsError> {
     Ok(Command::SetSettings(Arc::new(settings)))
 }
 
+/// Of the rules that are off, the one that a command switched off last, or else the first.
+pub(crate) fn last_rule_off(timeline: &Timeline) -> Option<Rule> {
+    let off: Vec<Rule> = disabled_rules(timeline.world().rules()).collect();
+    let first = *off.first()?;
+    let mut commands = past_commands(timeline).iter().rev();
+    let switched = commands.find_map(|(_, command)| match command {
+        Command::SetRule { rule, on: false } if off.contains(rule) => Some(*rule),
+        _ => None,
+    });
+    Some(switched.unwrap_or(first))
+}
+
+/// Everything that the world alone tells, which leaves out `last_off`.
 pub fn cluster_settings(world: &World) -> ClusterSettings {
     let config: &Config = world.config();
     let writes = config
@@ -51,6 +64,7 @@ pub fn cluster_settings(world: &World) -> ClusterSettings {
             (switch, switch.is_on(world.settings()), refused)
         }),
         off: disabled_rules(world.rules()).collect(),
+        last_off: None,
         shows_only_terms: super::queries::shows_only_terms(world),
         member_changes: Some(member_changes(world)),
         degradation: degradation(world),

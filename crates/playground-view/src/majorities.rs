@@ -173,14 +173,6 @@ pub(super) fn disputed_witness(world: &World) -> Option<u64> {
     running_nodes(world).any(disagrees).then_some(reference.id().0)
 }
 
-/// Whether any server could still gather a majority if `absent` crashed.
-pub fn has_majority_without(world: &World, absent: NodeId) -> bool {
-    running_nodes(world).filter(|node| node.id() != absent).any(|node| {
-        let answers = |voter| voter != absent && can_answer(world, node.id(), voter);
-        node.configuration().is_quorum(node.settings().rules, answers)
-    })
-}
-
 /// The voters that a server can reach, excluding those that have moved on to another configuration and would not
 /// support it.
 pub(super) fn reach(world: &World, node: &Node<kv::Command>) -> Tally {

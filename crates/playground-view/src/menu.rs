@@ -111,6 +111,7 @@ pub fn member_changes(world: &World) -> MemberChanges {
     };
     let ids = world.servers().iter().map(raft_sim::Server::id);
     MemberChanges {
+        members: members.members().count() as u64,
         add: add_item(world, &members),
         remove: ids.map(|id| (id.0, remove_item(world, id, &members))).collect(),
     }

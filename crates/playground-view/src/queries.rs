@@ -73,7 +73,7 @@ pub fn has_cuts(world: &World) -> bool {
 }
 
 /// The recorded commands that have run before the cursor.
-pub(super) fn past_commands(timeline: &Timeline) -> &[(Moment, Command)] {
+pub fn past_commands(timeline: &Timeline) -> &[(Moment, Command)] {
     let commands = &timeline.recording().commands;
     &commands[..commands.partition_point(|(moment, _)| moment.step < timeline.world().steps())]
 }

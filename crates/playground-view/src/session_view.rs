@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_model::branches::Branches;
 use playground_model::example::OpenExample;
-use playground_model::first_steps::{FirstStep, Told};
+use playground_model::first_steps::{Prompt, Told};
 use playground_model::practice::Practice;
 use playground_model::random_faults::FaultCounts;
 use playground_model::sequence::Sequence;
@@ -34,7 +34,7 @@ pub struct SessionView {
     /// What Undo would revert, as in "crash of S3".
     pub undo: Option<Text>,
     /// The checklist for new visitors.
-    pub first_steps: [FirstStep; 4],
+    pub first_steps: Prompt,
     pub told: Option<Told>,
     pub random_faults: Option<FaultCounts>,
     pub example: Option<OpenExample>,

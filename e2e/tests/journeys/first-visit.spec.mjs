@@ -1,4 +1,4 @@
-// A newcomer works through the "first steps" checklist, and then takes the tour.
+// A newcomer works through the "first steps", and then takes the tour.
 //
 // Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
@@ -45,9 +45,10 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.button(t("controls.play")).click();
   await expect(step, "x=1 is not the visitor’s write").toContainText(t("first_steps.write"));
   await expect(guide).toContainText(t("first_steps.replaced", firstLeader, ANY));
+  await expect(guide).toContainText(t("first_steps.term"));
 
   await step.click();
-  await expect(step).toContainText(t("first_steps.restart_and_cut_off"));
+  await expect(step).toContainText(t("first_steps.restart_and_cut_off", `S${firstLeader}`));
   await expect(visitor.host.locator(".panel"), "nothing covers the steps").toHaveCount(0);
   await stop("a committed write");
 
@@ -72,15 +73,22 @@ async function takeFirstSteps(visitor, stop) {
 
   await step.click();
   await expect(guide).toContainText(t("first_steps.retried", "x=4", thirdLeader));
+  await expect(guide).toContainText(t("first_steps.summary_of_partition"));
+  for (const way of await guide.locator(".ways-on > *").all()) await expect(way).toBeInViewport({ ratio: 0.99 });
+  await stop("the summary");
 
-  await step.click();
+  await guide.getByRole("button", { name: t("rules.break_a_rule") }).click();
+  await expect(visitor.host.locator("#rules .what-breaks").first()).toBeInViewport();
+  await visitor.page.keyboard.press("Escape");
+
+  await visitor.button(t("first_steps.rewind")).click();
   await expect(guide).toContainText(t("first_steps.gone_back", 1));
-  await expect(step).toContainText(t("first_steps.crash_in_past", secondLeader));
+  await expect(guide).toContainText(t("first_steps.try_crashing", thirdLeader));
   await stop("the past");
 
-  await visitor.writeButton().click();
+  await visitor.shape(thirdLeader).click();
   await expect(guide).toContainText(t("first_steps.branched", 2, 1));
-  await expect(guide.locator(".then")).toBeVisible();
+  await expect(guide.locator(".ways-on")).toBeVisible();
   await stop("all first steps done");
 }
 
@@ -113,7 +121,7 @@ async function takeTour(visitor, stop) {
     await stop(`step ${step} of the tour`);
   };
 
-  await visitor.item(t("examples.take_the_tour")).click();
+  await visitor.fromMenu(t("examples.take_the_tour"));
   await reach(1, "Which will run out first?");
   await play();
   await reach(2, "is now a candidate");
@@ -124,8 +132,7 @@ async function takeTour(visitor, stop) {
 
   // The page remembers where the visitor left the tour.
   await visitor.button(t("examples.close")).click();
-  await visitor.openTab(t("controls.first_steps"));
-  await visitor.host.getByRole("button", { name: t("examples.go_on_with_tour", 4) }).click();
+  await visitor.fromMenu(t("examples.go_on_with_tour", 4));
   await reach(4, "click the leader");
   const crashed = await visitor.leader();
   await visitor.shape(crashed).click();

@@ -28,7 +28,12 @@ impl Reader {
             has_paused: match action {
                 Action::TogglePlay => scene.playing,
                 Action::StepForward | Action::StepBack | Action::NextStage | Action::WriteAndFollow => true,
-                Action::NextStop | Action::NextLine | Action::ReplayToStop | Action::TakeFirstStep(_) => false,
+                Action::NextStop
+                | Action::NextLine
+                | Action::ReplayToStop
+                | Action::TakeFirstStep
+                | Action::ResumeFirstSteps
+                | Action::RewindFirstSteps => false,
                 _ => self.has_paused && !scene.playing,
             },
             is_browsing: matches!(action, Action::NextMessage { .. })

@@ -170,9 +170,8 @@ impl App {
                 // The recording's seed and options replace those in the URL.
                 self.address.is_overridden.set(true);
                 let session = self.session.get_mut();
-                session.restore_first_steps(visit.first_steps);
                 session.show_first_steps(visit.shows_first_steps);
-                session.restore_instruction(&visit.instruction);
+                session.restore_instruction(&visit.instruction, visit.first_steps);
                 if visit.shows_failures {
                     session.update(Action::Select(Selection::Failures));
                 }

@@ -1,20 +1,17 @@
 //! The first steps for new visitors: what Raft is for, what the cluster is doing, and an invitation to crash the
-//! leader. Once the visitor has done something, the invitation gives way to four things to try, one at a time. A
-//! step counts however it was done, and clicking a step performs it. What follows is told line by line, up to a
-//! conclusion. The tour and the puzzles come last.
+//! leader. Once the visitor has done something, the invitation gives way to one instruction at a time, whose button
+//! carries it out. What follows is told line by line, up to a conclusion. A summary and three ways on come last.
 
-use playground_text::{Text, examples, first_steps as words, practice};
-use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
+use playground_text::{Text, examples, first_steps as words, rules, story};
 use raft_playground::model::exercise::Hint;
-use raft_playground::model::first_steps::{FirstStep, Intervention, Stage, Told};
-use raft_playground::model::situation::Shortage;
+use raft_playground::model::first_steps::{Awaited, INSTRUCTIONS, Instruction, Prompt, Told};
 use raft_playground::model::{Layers, Lines, Scene};
 use raft_playground::session::Action;
 use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
-use crate::menus::{help, main_menu};
-use crate::ui::{Intent, Ui, dom};
+use crate::menus::help;
+use crate::ui::{Intent, Ui, dom, popover};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -22,101 +19,102 @@ pub(crate) struct Props {
     headline: Headline,
     told: Option<Told>,
     lines: Option<Lines>,
-    is_any_server_down: bool,
-    /// Whether the other servers are a majority without the leader.
-    can_split: bool,
-    /// A crashed server, if too few are running for a majority.
-    needed_server: Option<u64>,
-    steps: [FirstStep; STEPS],
-    /// Shown instead of the steps, until the user has done something.
-    invitation: Option<Text>,
-    /// Where the tour's button resumes the tour. The tour numbers its own steps, unrelated to the four here.
-    tour_step: usize,
+    prompt: Prompt,
+    leader: Option<u64>,
+    is_playing: bool,
     ui: Ui,
 }
 
-const STEPS: usize = 4;
-
-/// The step at which a puzzle opens. A puzzle's steps count from 1.
-const PUZZLE_START: usize = 1;
-
-// The steps' indexes in `Scene::first_steps`.
-const WRITE_STEP: usize = 0;
-const CRASH_STEP: usize = 1;
-const PARTITION_STEP: usize = 2;
-const REWIND_STEP: usize = 3;
-/// The order of the steps. The invitation refers to the first one.
-const ORDER: [usize; STEPS] = [CRASH_STEP, WRITE_STEP, PARTITION_STEP, REWIND_STEP];
-/// How many instructions each step has, by its index.
-const INSTRUCTIONS: [u64; STEPS] = [1, 1, 4, 2];
-
 impl Props {
-    pub(crate) fn new(scene: &Scene, tour_step: usize, ui: Ui) -> Props {
-        let are_too_few_running = matches!(
-            scene.situation.shortage,
-            Some(Shortage::AllDown | Shortage::TooFewRunning)
-        );
+    pub(crate) fn new(scene: &Scene, ui: Ui) -> Props {
         Props {
             headline: headline(scene, Layers::DEFAULT),
             told: scene.told.clone(),
             lines: scene.told.as_ref().and(scene.lines.clone()),
-            needed_server: scene.situation.down.first().copied().filter(|_| are_too_few_running),
-            is_any_server_down: !scene.situation.down.is_empty(),
-            can_split: scene.servers.len() >= 3,
-            steps: scene.first_steps,
-            invitation: is_inviting(scene).then(|| invitation(scene)),
-            tour_step,
+            prompt: scene.first_steps.clone(),
+            leader: scene.leader,
+            is_playing: scene.playing,
             ui,
         }
+    }
+
+    fn conclusion(&self) -> Option<&Text> {
+        self.told.as_ref()?.conclusion.as_ref()
+    }
+
+    fn is_film_under_way(&self) -> bool {
+        self.told.is_some() && self.conclusion().is_none()
     }
 }
 
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
-    let tour_step = props.tour_step;
-    let tour = main_menu::tour_name(tour_step);
+    let invitation = |text: Text| html! { <p class="invitation">{ text.text(ui.locale) }</p> };
+    let next = match &props.prompt {
+        _ if props.is_film_under_way() => hurry_button(props).view(ui),
+        Prompt::Invitation => invitation(first_invitation(props)),
+        Prompt::Rewound => invitation(props.leader.map_or_else(words::try_something_else, words::try_crashing)),
+        Prompt::Instruction { number, instruction } => instruction_button(*number, instruction, props).view(ui),
+        Prompt::Suspended => Button::plain(words::resume(), Action::ResumeFirstSteps).view(ui),
+        Prompt::Summary => ways_on(true, ui),
+        Prompt::Finished { can_rewind } => ways_on(*can_rewind, ui),
+    };
+    let is_over = !props.is_film_under_way() && matches!(props.prompt, Prompt::Summary | Prompt::Finished { .. });
+    let has_summary = is_over && props.prompt == Prompt::Summary;
     html! {
         <section
-            class="first-steps"
+            class={classes!("first-steps", has_summary.then_some("summed-up"))}
             role="tabpanel"
             aria-label={playground_text::controls::first_steps().text(ui.locale)}
         >
-            { now(props) }
-            if let Some(invitation) = &props.invitation {
-                <p class="invitation">{ invitation.text(ui.locale) }</p>
-            } else if let Some(instruction) = instruction(props) {
-                { instruction.view(ui) }
-            } else {
-                <div class="then">
-                    { practice::then().text(ui.locale) }
-                    <button class="tour" onclick={ui.click(Intent::OpenExample(TOUR, tour_step))}>
-                        { tour.text(ui.locale) }
-                    </button>
-                    <button onclick={ui.click(Intent::OpenExample(NEXT_PUZZLE, PUZZLE_START))}>
-                        { practice::solve_a_puzzle().text(ui.locale) }
-                    </button>
-                </div>
+            { if has_summary { summary(props) } else { now(props) } }
+            { next }
+            if !is_over && props.prompt != Prompt::Suspended {
+                <p class="to-tutorial">{ words::new_to_raft().text(ui.locale) }{ help::tutorial_link(ui.locale) }</p>
             }
-            <p class="to-tutorial">{ words::new_to_raft().text(ui.locale) }{ help::tutorial_link(ui.locale) }</p>
         </section>
     }
 }
 
-/// Raft's purpose, followed by a step's lines so far and its conclusion, or else by the headline.
+/// A step's lines so far and its conclusion, or else the headline.
 fn now(props: &Props) -> Html {
     let locale = props.ui.locale;
     let lines = props.lines.as_ref();
     let line = lines.and_then(|lines| lines.texts.get(lines.current?));
     let Headline { main, detail } = &props.headline;
-    let (main, conclusion, detail) = match &props.told {
-        Some(Told::UnderWay) => (line.or(Some(main)), None, None),
-        Some(Told::Over { conclusion, .. }) => (None, Some(conclusion), None),
-        None => {
-            let is_done = props.steps.iter().all(|step| step.is_done);
-            (Some(main), None, detail.clone().or(is_done.then(words::all_done)))
+    let (main, detail) = match &props.told {
+        Some(told) => {
+            let main = told.conclusion.is_none().then(|| line.unwrap_or(main));
+            (main, told.note.clone())
         }
+        None => (Some(main), detail.clone()),
     };
+    let conclusion = props.conclusion().map(|conclusion| conclusion.text(locale));
     let earlier = lines.map_or(&[][..], Lines::earlier);
+    texts(
+        earlier,
+        main,
+        conclusion.map(Html::from).unwrap_or_default(),
+        detail,
+        &props.ui,
+    )
+}
+
+/// The last conclusion, followed by what the whole lesson has shown.
+fn summary(props: &Props) -> Html {
+    let sentences = [
+        words::summary_of_election(),
+        words::summary_of_commit(),
+        words::summary_of_partition(),
+    ];
+    let sentences = sentences.map(|sentence| html! { <span>{ sentence.text(props.ui.locale) }{ " " }</span> });
+    let earlier = props.conclusion().cloned();
+    texts(earlier.as_slice(), None, Html::from_iter(sentences), None, &props.ui)
+}
+
+/// Raft's purpose or the `earlier` lines, and the bold text below. Screen readers announce only the `outcome`.
+fn texts(earlier: &[Text], main: Option<&Text>, outcome: Html, detail: Option<Text>, ui: &Ui) -> Html {
+    let locale = ui.locale;
     html! {
         <>
             <div class="earlier">
@@ -126,7 +124,7 @@ fn now(props: &Props) -> Html {
             <p class="now">
                 <b>
                     { main.map(|main| main.text(locale)) }
-                    <span aria-live="polite">{ conclusion.map(|conclusion| conclusion.text(locale)) }</span>
+                    <span aria-live="polite">{ outcome }</span>
                 </b>
                 <span>{ detail.map(|detail| detail.text(locale)) }</span>
             </p>
@@ -134,70 +132,73 @@ fn now(props: &Props) -> Html {
     }
 }
 
-/// Whether to show the invitation, which lasts until the user acts on this cluster.
-fn is_inviting(scene: &Scene) -> bool {
-    // An action can be undone, and an action in the past also starts another branch of the history.
-    let has_acted = scene.undo.is_some() || scene.branches > 0 || scene.told.is_some();
-    !has_acted && scene.first_steps.iter().all(|step| !step.is_done)
-}
-
-fn invitation(scene: &Scene) -> Text {
-    match scene.leader {
+fn first_invitation(props: &Props) -> Text {
+    match props.leader {
         Some(leader) if dom::matches_media("(pointer: coarse)") => words::invitation_to_tap(leader),
         Some(leader) => words::invitation(leader),
-        None if scene.playing => words::invitation_without_leader(),
+        None if props.is_playing => words::invitation_without_leader(),
         None => words::invitation_while_paused(),
     }
 }
 
-/// The leader that the invitation points at, once there is nothing else to watch.
+/// The leader that an invitation points at, once there is nothing else to watch.
 pub(crate) fn invited_leader(scene: &Scene) -> Option<u64> {
-    // Index 1 is the first leader's no-op, so this waits until every server has committed an entry after it.
-    let is_settled = scene.logs.iter().all(|log| log.commit_index > 1);
-    if is_settled && is_inviting(scene) {
-        scene.leader
-    } else {
-        None
-    }
+    let is_invited = match scene.first_steps {
+        // Index 1 is the first leader's no-op, so this waits until every server has committed an entry after it.
+        Prompt::Invitation => scene.logs.iter().all(|log| log.commit_index > 1),
+        Prompt::Rewound => true,
+        _ => false,
+    };
+    if is_invited { scene.leader } else { None }
 }
 
-/// The step in progress, or else the first one that is not done. A finished step can still have an instruction, such
-/// as to heal the network.
-fn current_step(props: &Props) -> Option<usize> {
-    let in_progress = [REWIND_STEP]
-        .into_iter()
-        .chain(ORDER)
-        .find(|&index| next_instruction(props.steps[index]).is_some());
-    in_progress.or_else(|| ORDER.into_iter().find(|&index| !props.steps[index].is_done))
+/// The first way takes the place of the instructions' button, and so keeps the focus.
+fn ways_on(can_rewind: bool, ui: &Ui) -> Html {
+    let locale = ui.locale;
+    html! {
+        <div class="instruction ways-on">
+            <button
+                class="primary"
+                popovertarget="rules"
+                onclick={ui.click(Intent::OpenPopover)}
+                onkeydown={|event: KeyboardEvent| popover::on_opener_key(&event)}
+            >
+                { rules::break_a_rule().text(locale) }
+            </button>
+            if can_rewind {
+                <button onclick={ui.click(Action::RewindFirstSteps)}>{ words::rewind().text(locale) }</button>
+            }
+            <a class="to-tutorial" href={words::tutorial_address().text(locale)}>{ words::tutorial().text(locale) }</a>
+        </div>
+    }
 }
 
 /// The button for what the reader should do next. It keeps its place, and the focus, while there is only something to
 /// watch or to wait for.
-struct Instruction {
+struct Button {
     label: Text,
-    action: Action,
-    is_wait: bool,
-    /// `None` while the button only hurries a film along.
+    /// `None` if there is only something to wait for.
+    action: Option<Action>,
     number: Option<u64>,
 }
 
-impl Instruction {
+impl Button {
+    fn plain(label: Text, action: Action) -> Button {
+        Button {
+            label,
+            action: Some(action),
+            number: None,
+        }
+    }
+
     fn view(self, ui: &Ui) -> Html {
-        let counter = |number| examples::step_in_short(number, INSTRUCTIONS.iter().sum()).text(ui.locale);
-        let sender = ui.clone();
-        let onclick = move |_| {
-            sender.send(self.action.clone());
-            // The last conclusion has paused playback, and the next instruction needs a leader.
-            if self.action.replaces_cluster() {
-                sender.send(Action::Play);
-            }
-        };
+        let counter = |number| examples::step_in_short(number, INSTRUCTIONS).text(ui.locale);
         html! {
             <div class="instruction">
                 <button
                     class={self.number.map(|_| "primary")}
-                    aria-disabled={self.is_wait.then_some("true")}
-                    {onclick}
+                    aria-disabled={self.action.is_none().then_some("true")}
+                    onclick={self.action.map(|action| ui.click(action))}
                 >
                     { self.label.text(ui.locale) }
                 </button>
@@ -207,91 +208,62 @@ impl Instruction {
     }
 }
 
-/// `None` when all steps are done.
-fn instruction(props: &Props) -> Option<Instruction> {
+fn hurry_button(props: &Props) -> Button {
     let is_steppable = props.lines.as_ref().is_some_and(|lines| lines.are_steppable);
-    let (label, action, index) = match (&props.told, props.needed_server) {
-        (Some(Told::UnderWay), _) if is_steppable => (examples::next(), Action::NextLine, None),
-        (Some(Told::UnderWay), _) => (examples::next(), Action::SkipToStop, None),
-        (Some(Told::Over { retry: Some(write), .. }), _) => (words::retry(write), Action::Play, Some(PARTITION_STEP)),
-        (_, Some(server)) => (
-            words::restart_one(),
-            Action::Restart { server },
-            Some(current_step(props)?),
-        ),
-        (_, None) if !props.can_split && current_step(props) == Some(PARTITION_STEP) => (
-            words::too_few_servers(),
-            Action::SetServers { servers: 5 },
-            Some(PARTITION_STEP),
-        ),
-        (_, None) => {
-            let index = current_step(props)?;
-            let label = next_instruction(props.steps[index]).unwrap_or_else(|| name(props, index));
-            (label, Action::TakeFirstStep(index), Some(index))
+    let action = if is_steppable {
+        Action::NextLine
+    } else {
+        Action::SkipToStop
+    };
+    Button::plain(examples::next(), action)
+}
+
+fn instruction_button(number: u64, instruction: &Instruction, props: &Props) -> Button {
+    let is_wait = props.is_playing && matches!(instruction, Instruction::Wait(_) | Instruction::Retry(_));
+    Button {
+        label: label(instruction, props.is_playing),
+        action: (!is_wait).then_some(Action::TakeFirstStep),
+        number: Some(number),
+    }
+}
+
+fn label(instruction: &Instruction, is_playing: bool) -> Text {
+    match instruction {
+        &Instruction::CrashLeader(leader) => words::crash_leader(leader),
+        Instruction::Write => words::write(),
+        Instruction::CutOff { down, .. } if down.is_empty() => words::cut_off_leader(),
+        Instruction::CutOff { down, .. } => {
+            words::restart_and_cut_off(down.iter().copied().map(story::server).collect())
         }
-    };
-    let waits = [Stage::AwaitLeader, Stage::AwaitSecondLeader, Stage::AwaitCommit];
-    Some(Instruction {
-        is_wait: matches!(action, Action::TakeFirstStep(index) if waits.contains(&props.steps[index].stage)),
-        number: index.map(|index| instruction_number(props, index)),
-        label,
-        action,
-    })
-}
-
-/// Counts the instructions that the reader has been given. A wait belongs to the instruction before it.
-fn instruction_number(props: &Props, index: usize) -> u64 {
-    let others_done = (0..STEPS).filter(|&other| other != index && props.steps[other].is_done);
-    let within_step = match props.steps[index].stage {
-        Stage::WriteToBoth(_) | Stage::WriteTo(_) | Stage::AwaitCommit | Stage::ChangePast(_) => 2,
-        Stage::Heal => 3,
-        _ if matches!(props.told, Some(Told::Over { retry: Some(_), .. })) => 4,
-        _ => 1,
-    };
-    others_done.map(|other| INSTRUCTIONS[other]).sum::<u64>() + within_step
-}
-
-/// The first instruction of a step.
-fn name(props: &Props, index: usize) -> Text {
-    match index {
-        WRITE_STEP => words::write(),
-        CRASH_STEP => words::crash_leader(),
-        PARTITION_STEP if props.is_any_server_down && !props.steps[index].is_done => words::restart_and_cut_off(),
-        PARTITION_STEP => words::cut_off_leader(),
-        // Only `REWIND_STEP` is left.
-        _ => words::go_back(),
+        &Instruction::WriteToBoth([new, old]) => words::write_to_both(new, old),
+        &Instruction::WriteTo(other) => words::write_to(other),
+        Instruction::Heal => words::heal(),
+        Instruction::Retry(write) => words::retry(write),
+        &Instruction::Restart(server) => words::restart(server),
+        Instruction::StartOver => words::too_few_servers(),
+        Instruction::Wait(awaited) => match (awaited, is_playing) {
+            (Awaited::Leader, true) => words::await_leader(),
+            (Awaited::Leader, false) => words::play_for_leader(),
+            (Awaited::SecondLeader, true) => words::await_second_leader(),
+            (Awaited::SecondLeader, false) => words::play_for_second_leader(),
+            (Awaited::Writes, true) => words::await_writes(),
+            (Awaited::Writes, false) => words::play_for_writes(),
+            (Awaited::Repair, true) => words::await_repair(),
+            (Awaited::Repair, false) => words::play_for_repair(),
+        },
     }
-}
-
-/// The next instruction for a step in progress. A step can take several actions, and its `stage` says which is due.
-fn next_instruction(FirstStep { is_done, stage }: FirstStep) -> Option<Text> {
-    // The network may still need healing after the step is done.
-    if is_done && !matches!(stage, Stage::Heal) {
-        return None;
-    }
-    Some(match stage {
-        Stage::Begin | Stage::NoMajority(_) => return None,
-        Stage::Heal => words::heal(),
-        Stage::AwaitLeader => words::await_leader(),
-        Stage::AwaitSecondLeader => words::await_second_leader(),
-        Stage::WriteToBoth([new, old]) => words::write_to_both(new, old),
-        Stage::WriteTo(other) => words::write_to(other),
-        Stage::AwaitCommit => words::await_commit(),
-        Stage::ChangePast(Intervention::Crash(server)) => words::crash_in_past(server),
-        Stage::ChangePast(Intervention::Heal) => words::heal_in_past(),
-        Stage::ChangePast(Intervention::Restart) => words::restart_in_past(),
-    })
 }
 
 /// The action that the first steps suggest next.
 pub(crate) fn hint(scene: &Scene) -> Option<Hint> {
-    if scene.told == Some(Told::UnderWay) {
+    if scene.told.as_ref().is_some_and(|told| told.conclusion.is_none()) {
         return None;
     }
     let newest_leader = scene.leaders.first().copied();
-    // A new visitor has to start playback, or no leader is ever elected.
-    if newest_leader.is_none() && !scene.playing && scene.first_steps.iter().all(|step| !step.is_done) {
-        return Some(Hint::Play);
+    match &scene.first_steps {
+        // A new visitor has to start playback, or no leader is ever elected.
+        Prompt::Invitation if newest_leader.is_none() && !scene.playing => Some(Hint::Play),
+        Prompt::Instruction { instruction, .. } => instruction.hint(newest_leader),
+        _ => None,
     }
-    scene.first_steps.iter().find_map(|step| step.hint(newest_leader))
 }

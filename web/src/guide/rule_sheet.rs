@@ -120,6 +120,9 @@ fn clause_row(row: &ClauseProps) -> Html {
         >
             { switch_icon(row) }
             <span>{ clause.text().text(ui.locale) }</span>
+            if let Some(note) = clause.note() {
+                <i>{ note.text(ui.locale) }</i>
+            }
             <small>{ clause.section().text(ui.locale) }</small>
             <b aria-hidden="true">{ row.light.as_ref().map(|light| short_names(light, ui.locale)) }</b>
         </button>

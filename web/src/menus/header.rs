@@ -96,7 +96,7 @@ fn rules_menu(warning: Option<&str>, content: Html, ui: &Ui) -> Html {
     let class = warning.is_some().then_some("not-raft");
     let label = html! {
         <>
-            { rules::rules().text(ui.locale) }
+            { rules::break_a_rule().text(ui.locale) }
             if let Some(warning) = warning {
                 <span class="unseen">{ ": " }{ warning }</span>
             }

@@ -44,7 +44,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced
                 // Unless the header is narrow, it has its own buttons for these two menus and the language.
                 { submenu_item("share", NARROW_ONLY, &share::share(), Intent::OpenPopover, ui) }
                 { submenu_item("settings", NARROW_ONLY, &cluster::settings(), Intent::OpenPopover, ui) }
-                { submenu_item("rules", EVERYWHERE, &rules::rules(), Intent::OpenPopover, ui) }
+                { submenu_item("rules", EVERYWHERE, &rules::break_a_rule(), Intent::OpenPopover, ui) }
                 { item(NARROW_ONLY, &clauses::open(), None, Some(ui.click(Intent::Tab(Tab::Rules))), ui) }
                 { control_item(NARROW_ONLY, &controls::other_language(), &LANGUAGE, ui) }
                 { control_item(EVERYWHERE, &theme, &THEME, ui) }
@@ -105,7 +105,7 @@ fn submenu_item(id: &'static str, class: &'static str, name: &Text, intent: Inte
 }
 
 /// The label of the button that opens the tour at `step`. Past the first step, it offers to continue the tour.
-pub(crate) fn tour_name(step: usize) -> Text {
+fn tour_name(step: usize) -> Text {
     match step {
         2..=TOUR_STEPS => examples::go_on_with_tour(step as u64),
         _ => examples::take_the_tour(),

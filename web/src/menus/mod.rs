@@ -11,6 +11,7 @@ pub(crate) mod main_menu;
 pub(crate) mod menu;
 pub(crate) mod network_sliders;
 pub(crate) mod partition_menu;
+pub(crate) mod rule_off;
 pub(crate) mod rules;
 pub(crate) mod settings_panel;
 pub(crate) mod share;

@@ -305,6 +305,7 @@ impl Page<'_> {
                 if picture == PictureKind::Ring { { self.ring() } }
                 { other.html() }
                 { parts::menus::conditions(self).html() }
+                { parts::menus::rule_off(self).unwrap_or_default().html() }
                 { parts::zone_bar(self).unwrap_or_default().html() }
                 { actions }
             </section>
@@ -337,7 +338,7 @@ impl Page<'_> {
 
     fn ring_props(&self) -> ring::Props {
         let Page { scene, ui, servers, .. } = *self;
-        // The checklist for new users points at the leader when it invites the reader to click it.
+        // The first steps point at the leader when they invite the reader to click it.
         let invited = match self.panels.tab {
             Tab::Start => first_steps::invited_leader(scene),
             _ => None,

@@ -10,7 +10,7 @@ use raft_sim::{Timeline, World, kv};
 
 use super::{election, has_stalled_disk, is_running};
 use crate::majorities::{can_answer, delivers, electorate};
-use crate::queries::{down_servers, other_servers, past_commands, running_nodes, workload_clients};
+use crate::queries::{down_servers, other_servers, past_commands, running_nodes};
 
 /// `None` if the server does not lead.
 pub(super) fn describe_leader(timeline: &Timeline, node: &Node<kv::Command>) -> Option<Leader> {
@@ -45,7 +45,6 @@ pub(super) fn describe_leader(timeline: &Timeline, node: &Node<kv::Command>) -> 
             .is_some_and(|newest| newest != id && delivers(world, newest, id)),
         duty: duty(world, node),
         is_new: is_newly_elected(timeline, node),
-        has_pending_write: has_pending_write(world, node),
     })
 }
 
@@ -56,16 +55,6 @@ fn is_newly_elected(timeline: &Timeline, node: &Node<kv::Command>) -> bool {
     let elected = election(timeline, node.current_term()).map(|election| election.moment);
     let is_undisturbed = elected.is_some_and(|won_at| last_command.is_none_or(|given_at| given_at < won_at));
     last.is_some_and(|entry| matches!(entry.payload, Payload::NoOp)) && is_undisturbed
-}
-
-/// Whether the leader has an uncommitted write from the user. The clients of the background workload have the lowest
-/// ids, so any higher id is the user's.
-fn has_pending_write(world: &World, node: &Node<kv::Command>) -> bool {
-    let mut pending = node.log().iter_from(node.commit_index().next());
-    pending.any(|(_, entry)| match &entry.payload {
-        Payload::Command(command) => command.client.0 > workload_clients(world),
-        _ => false,
-    })
 }
 
 /// Classifies a leader that is not paused by its contact with the voters:

@@ -28,11 +28,11 @@ pub struct Visit {
     pub is_playing: bool,
     /// Real time per cluster time, in thousandths.
     pub slowdown_milli: u64,
-    /// Which of the four tasks suggested to a new user are done.
+    /// The progress in the first steps, as earlier releases stored it.
     pub first_steps: [bool; 4],
-    /// How far the current task has got; see [`Session::save_instruction`].
+    /// How far the first steps have got; see [`Session::save_instruction`].
     pub instruction: String,
-    /// Whether those suggestions are shown.
+    /// Whether the first steps are shown.
     pub shows_first_steps: bool,
     /// Whether the page is in lecture mode.
     pub is_lecture: bool,
@@ -71,7 +71,6 @@ impl Visit {
             home: session.home_code(),
             is_playing: session.is_playing(),
             slowdown_milli: scene.slowdown_milli,
-            first_steps: session.first_steps_done(),
             instruction: session.save_instruction(),
             ..Visit::default()
         }

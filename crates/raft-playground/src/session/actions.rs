@@ -9,22 +9,20 @@
 //! * The *workbench* (`bench`) is the cluster on screen, with its history, selection and undo stack.
 //! * A *puzzle* is an example that limits the user's commands. An *attempt* is the user's try at solving it.
 //! * The *questions* ask the user to predict the result of a command.
-//! * The *first steps* are a checklist of things for a new visitor to try.
+//! * The *first steps* are the lesson for a new visitor.
 //! * *Home* is the user's own cluster, which is saved while an example is open.
 
 use playground_model::exercise::ExerciseInput;
 use playground_model::{Action, Selection};
-use playground_view::situation::situation_at;
 use playground_view::{cluster, menu};
 use raft_core::NodeId;
 use raft_sim::{Command, Zones};
 
 use super::example::ActiveExample;
-use super::first_steps::Plan;
 use super::random_faults::RandomFaults;
 use super::requests::Requests;
 use super::workbench::{Undone, Workbench};
-use super::{Feedback, Session, config, faults};
+use super::{Feedback, Session, config, faults, first_steps};
 
 impl Session {
     /// Carries out an action. An action that is impossible at the moment is ignored.
@@ -183,7 +181,11 @@ impl Session {
             }
             Action::SwitchAllRulesOn => self.try_record_all(faults::switch_all_rules_on(self.world())),
             Action::ToggleRandomFaults => self.toggle_random_faults(),
-            Action::TakeFirstStep(step) => self.take_first_step(step),
+
+            // The first steps
+            Action::TakeFirstStep => self.take_first_step(),
+            Action::ResumeFirstSteps => self.resume_lesson(),
+            Action::RewindFirstSteps => self.rewind_lesson(),
 
             // The history, and the panels about it
             Action::Undo => self.undo(),
@@ -294,19 +296,11 @@ impl Session {
         }
     }
 
-    /// Handles a click on the checklist's item at index `step`. What the click does depends on how far that item has
-    /// got (its `stage`). An item that has to wait for a leader is *deferred*.
-    fn take_first_step(&mut self, step: usize) {
-        let situation = situation_at(self.timeline());
-        let stage = self.bench.first_steps.stage(step, &situation, self.timeline());
+    fn take_first_step(&mut self) {
+        let Some(instruction) = self.instruction() else { return };
         self.play();
-        let Plan { actions, is_deferred } = Plan::new(step, stage, &situation, self.timeline());
-        for action in actions {
+        for action in first_steps::actions_for(instruction, self.world()) {
             self.dispatch(action);
-        }
-        // This comes last, because every command cancels a deferred step.
-        if is_deferred {
-            self.bench.first_steps.deferred = Some(step);
         }
     }
 

@@ -1,18 +1,29 @@
-//! Begins an episode when the reader takes one of the first steps, and says what the guide tells of it.
+//! Connects the first steps to the session: carries out their instructions, begins an episode when the reader takes
+//! one, and suspends the lesson while the reader experiments.
 
 use playground_model::Action;
-use playground_model::first_steps::Told;
+use playground_model::first_steps::{Instruction, Prompt, Told};
 use playground_text::first_steps as words;
+use playground_view::situation::situation_at;
+use raft_core::Term;
 use raft_sim::{Command, Moment};
 
 use super::Session;
-use super::first_steps::{Before, Episode, Goal};
+use super::first_steps::{self, Before, Departure, Episode, Goal};
 use super::screening::Screening;
+use super::workbench::Workbench;
 
 impl Session {
     fn is_guided(&self) -> bool {
-        let is_driven = self.bench.random_faults.is_some() || self.place.stop_condition.is_waiting();
-        self.shows_first_steps && self.example.open().is_none() && !is_driven
+        let is_driven = self.place.stop_condition.is_waiting();
+        self.shows_first_steps && self.example.open().is_none() && !is_driven && !self.is_lesson_suspended()
+    }
+
+    /// The lesson promises what Raft guarantees, so it also stops if a link or an attribute has turned a rule off.
+    fn is_lesson_suspended(&self) -> bool {
+        self.bench.first_steps.departure.is_some()
+            || self.bench.random_faults.is_some()
+            || !situation_at(self.timeline()).is_raft
     }
 
     /// The episode at the cursor, while the reader can see its words. Its end outlasts a look at another tab.
@@ -39,14 +50,13 @@ impl Session {
 
     /// Call this before an action, and pass the result to [`Session::guide_after`].
     pub(super) fn guide_before(&mut self, action: &Action) -> Option<Before> {
-        if matches!(action, Action::Play | Action::TogglePlay)
-            && let Some(lost) = self.finished_episode().and_then(|episode| episode.lost.clone())
+        if matches!(action, Action::Play | Action::TogglePlay | Action::TakeFirstStep)
+            && !self.is_playing()
+            && self.finished_episode().is_some()
+            && let Some(Instruction::Retry(write)) = self.instruction()
         {
-            self.begin_episode(Episode::new(
-                Goal::Retry(lost),
-                self.timeline().moment(),
-                self.timeline(),
-            ));
+            let retry = Episode::new(Goal::Retry(write), self.timeline().moment(), self.timeline());
+            self.begin_episode(retry);
         }
         // An episode that the cursor has passed must not come back.
         let cursor = self.timeline().moment();
@@ -56,6 +66,9 @@ impl Session {
         if self.place.episode.is_some() && cursor < present && applies_to_present(action) {
             self.bench.playhead.jump_within_history(present);
         }
+        if first_steps::is_experiment(action) && self.example.open().is_none() && !self.is_lesson_suspended() {
+            self.suspend_lesson();
+        }
         if !action.changes_cluster() || !self.is_guided() {
             return None;
         }
@@ -64,7 +77,7 @@ impl Session {
             Some(episode) if !is_over => Some(episode.goal.clone()),
             _ => None,
         };
-        Some(self.bench.first_steps.before_action(open_goal, self.timeline()))
+        Some(Before::new(open_goal, self.timeline()))
     }
 
     /// Plans the episode for the action's commands. One that they have interrupted goes on toward the same goal.
@@ -98,20 +111,86 @@ impl Session {
     }
 
     pub(super) fn told(&self) -> Option<Told> {
-        if let Some(episode) = self.finished_episode() {
-            Some(Told::Over {
-                conclusion: episode.conclusion.clone(),
-                retry: episode.lost.clone(),
-            })
-        } else if self.episode().is_some() {
-            Some(Told::UnderWay)
-        } else if self.is_guided() && !self.is_playing() && self.bench.first_steps.has_gone_back(self.timeline()) {
-            Some(Told::Over {
-                conclusion: words::gone_back(self.timeline().branch_number()),
-                retry: None,
+        if let Some(episode) = self.episode() {
+            let has_new_term = self.world().running_nodes().any(|node| node.current_term() > Term(1));
+            let term_note = (episode.has_second_election && has_new_term).then(words::term);
+            let finished = self.finished_episode();
+            Some(Told {
+                conclusion: finished.map(|episode| episode.conclusion.clone()),
+                note: finished.and_then(|episode| episode.closing_note.clone()).or(term_note),
             })
         } else {
-            None
+            self.has_rewound().then(|| Told {
+                conclusion: Some(words::gone_back(self.timeline().branch_number())),
+                note: None,
+            })
+        }
+    }
+
+    /// Whether the reader has finished the lesson, and is now paused in the past.
+    fn has_rewound(&self) -> bool {
+        let is_in_past = self.timeline().moment() < self.timeline().end();
+        let is_finished = self.bench.first_steps.progress.is_finished();
+        is_finished && is_in_past && !self.is_playing() && self.episode().is_none() && self.is_guided()
+    }
+
+    /// Notes the tasks that are done at the cursor, and says what the lesson asks there.
+    pub(super) fn prompt(&mut self) -> Prompt {
+        if self.is_lesson_suspended() {
+            return Prompt::Suspended;
+        }
+        let timeline = self.bench.playhead.timeline();
+        self.bench.first_steps.progress.note_tasks(timeline);
+        if self.has_rewound() {
+            return Prompt::Rewound;
+        }
+        // An action can be undone, and an action in the past also starts another branch of the history.
+        let has_acted =
+            self.bench.last_change_name().is_some() || !timeline.branches().is_empty() || self.episode().is_some();
+        self.bench.first_steps.prompt(has_acted, timeline)
+    }
+
+    /// The instruction at the cursor, unless the lesson is suspended or finished.
+    pub(super) fn instruction(&mut self) -> Option<Instruction> {
+        if self.is_lesson_suspended() {
+            return None;
+        }
+        let timeline = self.bench.playhead.timeline();
+        self.bench.first_steps.progress.note_tasks(timeline);
+        self.bench.first_steps.instruction(timeline)
+    }
+
+    fn suspend_lesson(&mut self) {
+        self.bench.first_steps.departure = Some(Departure {
+            code: self.code().into(),
+            instruction: self.save_instruction().into(),
+        });
+        self.forget_episode();
+    }
+
+    /// Returns to where the reader left the lesson, or else to its opening. Undo brings the experiment back.
+    pub(super) fn resume_lesson(&mut self) {
+        let departure = self.bench.first_steps.departure.clone();
+        let left = departure.and_then(|Departure { code, instruction }| {
+            let (session, _) = Session::with_code(&code).ok()?;
+            Some((session.bench, instruction))
+        });
+        let (bench, instruction) = left.unwrap_or_else(|| (Workbench::opening(), "".into()));
+        self.bench.take_cluster_of(bench);
+        self.questions.close();
+        self.follow_history();
+        self.restore_instruction(&instruction, Default::default());
+        if self.finished_episode().is_some() {
+            self.bench.playhead.pause();
+        } else {
+            self.play();
+        }
+    }
+
+    pub(super) fn rewind_lesson(&mut self) {
+        if let Some(moment) = first_steps::last_heal(self.timeline()) {
+            self.bench.playhead.pause();
+            self.bench.playhead.jump_to(moment);
         }
     }
 }

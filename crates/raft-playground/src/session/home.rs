@@ -70,6 +70,7 @@ impl Home {
 
 #[cfg(test)]
 mod tests {
+    use playground_model::first_steps::Prompt;
     use playground_model::zones::parse_zones;
     use playground_text::Lang;
     use playground_view::library;
@@ -99,7 +100,7 @@ mod tests {
         let before = session.scene();
         let code = session.code();
         assert_eq!(before.branches, 1);
-        assert!(before.first_steps[1].is_done, "the leader has been crashed");
+        assert!(matches!(before.first_steps, Prompt::Instruction { number: 2, .. }));
 
         open_example(&mut session, "roles");
         open_example(&mut session, "next-in-line");
@@ -132,7 +133,7 @@ mod tests {
     #[test]
     fn undoing_a_new_cluster_brings_the_ticks_back() {
         let mut session = session_with_branches();
-        let before = session.scene().first_steps;
+        let before = session.scene().first_steps.clone();
         session.update(Action::Reset { seed: 5 });
         session.update(Action::Undo);
         assert_eq!(session.scene().first_steps, before);

@@ -11,7 +11,7 @@
 //! │   ├── TimeView         the list of branches
 //! │   ├── SequencePanel    the sequence diagram, and its selected arrow
 //! │   ├── UndoStack        the user's changes
-//! │   ├── FirstSteps       the checklist for new users
+//! │   ├── FirstSteps       the lesson for new users
 //! │   ├── RandomFaults     the faults that happen by themselves, if they are on
 //! │   └── SceneCache       the latest scenes
 //! ├── ExampleState         the open example, tour or puzzle, which drives the workbench
@@ -272,16 +272,6 @@ impl Session {
         if let Some(attempt) = self.example.attempt_mut() {
             attempt.adopt_linked_moves();
         }
-        self.bench.scenes.invalidate_all();
-    }
-
-    pub fn first_steps_done(&self) -> [bool; 4] {
-        self.bench.first_steps.done
-    }
-
-    /// Ticks off what the user did before a reload.
-    pub fn restore_first_steps(&mut self, done: [bool; 4]) {
-        self.bench.first_steps.done = done;
         self.bench.scenes.invalidate_all();
     }
 }

@@ -40,6 +40,11 @@ pub(crate) fn result_at(opening: &Recording) -> Instant {
     written.at.after_us(RESULT_US)
 }
 
+/// Whether the history has the opening's write, and the cursor is before its [result](result_at).
+pub(crate) fn is_under_way(timeline: &Timeline) -> bool {
+    given_commands(timeline.recording()) > 0 && timeline.world().now() < result_at(timeline.recording())
+}
+
 /// Whether this is the opening, without any command by the user.
 pub(crate) fn is_untouched(history: &Recording) -> bool {
     history.commands.len() == 1 && given_commands(history) == 1
@@ -58,6 +63,7 @@ pub(crate) fn given_commands(history: &Recording) -> usize {
 
 #[cfg(test)]
 mod tests {
+    use playground_model::first_steps::Prompt;
     use playground_text::Lang;
     use playground_view::headline;
 
@@ -104,7 +110,7 @@ mod tests {
         assert!(scene.logs.iter().all(|log| log.commit_index == 2));
         assert!(!scene.playing);
         assert!(scene.undo.is_none());
-        assert!(scene.first_steps.iter().all(|step| !step.is_done));
+        assert_eq!(scene.first_steps, Prompt::Invitation);
 
         let (copy, _) = Session::with_code(&session.code()).unwrap();
         assert_eq!(copy.trace_hash(), session.trace_hash());

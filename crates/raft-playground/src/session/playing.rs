@@ -4,10 +4,10 @@ use playground_model::Subtitle;
 use playground_model::example::Outline;
 use raft_sim::{Instant, Moment};
 
+use super::Session;
 use super::example::{ActiveExample, PuzzleAttempt};
 use super::screening::Screening;
 use super::workbench::OnViolation;
-use super::{Action, Session};
 use crate::director::{Brief, Position};
 
 /// At a higher constant speed, in cluster time per second, free play gets no lines. Nobody could read them, and looking
@@ -30,12 +30,7 @@ impl Session {
         let span_us_before = self.bench.playhead.span_us();
         self.play_frame(elapsed_us);
 
-        // The cluster may now meet an example's goals, or have the leader that a click in the checklist for new users
-        // has been waiting for.
         self.in_example(ActiveExample::check_goals);
-        if let Some(step) = self.bench.first_steps.take_deferred(self.bench.playhead.timeline()) {
-            self.update(Action::TakeFirstStep(step));
-        }
         self.take_random_turn();
 
         let has_changed = self.world().steps() != steps_before

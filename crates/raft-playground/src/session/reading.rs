@@ -54,10 +54,10 @@ impl Session {
     }
 
     fn plan_screening(&self, passage: Passage, old: Option<&Screening>) -> Screening {
+        let goal = self.episode().map(|episode| &episode.goal);
         let unscripted = Outline {
-            explains_write: self
-                .episode()
-                .is_some_and(|episode| matches!(episode.goal, Goal::Commit)),
+            explains_write: matches!(goal, Some(Goal::Commit)),
+            restarts_in_passing: matches!(goal, Some(Goal::Split)),
             ..Outline::default()
         };
         let outline = self.example.open().and_then(|open| match passage.stop {

@@ -1,21 +1,23 @@
-//! Keeps the first steps' current instruction across a reload.
+//! Keeps the reader's place in the first steps across a reload.
 //!
-//! The history's code and the ticks are saved elsewhere. They don't say what the reader is waiting for, how far the
-//! history had got, or what was being told. That is saved as words with spaces between them, where `-` means none:
+//! The history's code is saved elsewhere. The rest is saved as words with spaces between them, where `-` means none:
 //!
 //! ```text
-//! CRASHED_TERM DEFERRED_STEP END [FROM ACTED LINE GOAL]
+//! [left CODE] tasks PROGRESS END [FROM ACTED LINE GOAL]
 //! ```
 //!
 //! A moment is two words, its step and its time. The episode is planned again from its goal, so no sentence is saved.
+//! While the lesson is suspended, `CODE` is the history that the reader has left, and the rest describes that history.
+//!
+//! Earlier releases wrote `CRASHED_TERM DEFERRED_STEP` in place of `tasks PROGRESS`, and kept four flags elsewhere.
 
 use std::str::{FromStr, Split};
 
-use raft_core::{Instant, Term};
+use raft_core::Instant;
 use raft_sim::Moment;
 
 use super::Session;
-use super::first_steps::{Episode, Goal};
+use super::first_steps::{Departure, Episode, Goal, Progress};
 use super::screening::Screening;
 
 /// A reload replays no more cluster time than this beyond the cursor.
@@ -25,9 +27,12 @@ impl Session {
     /// The text for [`Session::restore_instruction`].
     pub fn save_instruction(&self) -> String {
         let steps = &self.bench.first_steps;
+        if let Some(Departure { code, instruction }) = &steps.departure {
+            return format!("left {code} {instruction}");
+        }
         let mut words = vec![
-            write_optional(steps.crashed_leader_term.map(|term| term.0)),
-            write_optional(steps.deferred),
+            "tasks".to_owned(),
+            steps.progress.write(),
             write_moment(self.timeline().end()),
         ];
         if let Some(episode) = &self.place.episode
@@ -46,18 +51,30 @@ impl Session {
     }
 
     /// Call this once the history is open again, and the session knows whether the first steps are shown. Whatever
-    /// cannot be read is ignored.
-    pub fn restore_instruction(&mut self, text: &str) {
+    /// cannot be read is ignored. `old_flags` only count if an earlier release has saved the text.
+    pub fn restore_instruction(&mut self, text: &str, old_flags: [bool; 4]) {
+        self.bench.scenes.invalidate_all();
+        if let Some((code, instruction)) = text.strip_prefix("left ").and_then(|rest| rest.split_once(' ')) {
+            self.bench.first_steps.departure = Some(Departure {
+                code: code.into(),
+                instruction: instruction.into(),
+            });
+            return;
+        }
         let words = &mut text.split(' ');
-        self.bench.first_steps.crashed_leader_term = read(words).map(Term);
-        self.bench.first_steps.deferred = read(words);
+        self.bench.first_steps.progress = match (words.next(), words.next()) {
+            (Some("tasks"), Some(progress)) => Progress::read(progress, self.timeline()),
+            (crashed_term, _) => {
+                let has_crashed_leader = crashed_term.is_some_and(|term| term.parse::<u64>().is_ok());
+                Progress::from_flags(old_flags, has_crashed_leader, self.timeline())
+            }
+        };
         if let Some(end) = read_moment(words)
             && self.shows_first_steps
         {
             self.restore_future(end);
         }
         self.restore_episode(words);
-        self.bench.scenes.invalidate_all();
     }
 
     /// A code's history ends at its cursor, so a reader who has gone back would no longer be in the past.

@@ -27,6 +27,7 @@ impl Session {
         self.update_screening();
         let ring = self.ring_view();
         let sequence = self.build_visible_sequence();
+        let prompt = self.prompt();
 
         // Fill in the panels' fields, which the ring's view leaves empty.
         let open_example = self.example.open();
@@ -36,10 +37,7 @@ impl Session {
             ring_only: false,
             sequence,
             branch_list: self.bench.time_view.branch_list(playhead),
-            first_steps: self
-                .bench
-                .first_steps
-                .update_ticks_and_list(&ring.situation, playhead.timeline()),
+            first_steps: prompt,
             told: self.told(),
             random_faults: self
                 .bench

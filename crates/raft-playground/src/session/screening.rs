@@ -8,6 +8,7 @@ use std::rc::Rc;
 use playground_model::example::Outline;
 use playground_model::{Layers, Staging, Subtitle};
 use playground_text::{Locale, Text};
+use playground_view::explain::happening::What;
 use raft_sim::{Moment, Timeline};
 
 use crate::director::scout::{self, UserActions};
@@ -65,6 +66,11 @@ impl Screening {
         copy.seek(passage.bounds[0]);
         let mut footage = scout::look_ahead(&copy, UserActions::default(), Some(passage.end().at.0));
         footage.follows_commit &= !outline.explains_write;
+        for happening in &mut footage.happenings {
+            if outline.restarts_in_passing && happening.what == What::Restarts {
+                happening.things.clear();
+            }
+        }
         let film = film_of(&footage, &passage.bounds, outline, layers, locale);
         Screening {
             passage,

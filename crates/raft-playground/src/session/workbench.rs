@@ -19,6 +19,7 @@ use std::rc::Rc;
 use playground_model::sequence::{Plot, Sequence};
 use playground_model::{Action, Scene, Selection, TimePanel};
 use playground_text::Text;
+use playground_view::situation::situation_at;
 use playground_view::{SessionView, followed};
 use raft_core::Instant;
 use raft_sim::{Command, Config, Recording, Timeline, World};
@@ -213,8 +214,11 @@ impl Workbench {
 impl Workbench {
     /// Records a command at the cursor so that it can be undone. In the past, this begins a new branch.
     pub(crate) fn record(&mut self, command: Command) {
-        self.first_steps.before_command(&command, self.playhead.timeline());
+        let before = situation_at(self.timeline());
         self.add_to_history(command);
+        self.first_steps
+            .progress
+            .note_command(&before, self.playhead.timeline());
     }
 
     /// Records the random faults' next command, which counts toward none of the first steps. They end when there is

@@ -40,7 +40,7 @@ pub(crate) fn random_action(random: &mut Random, session: &Session) -> Action {
                 .flat_map(|server| [Command::Restart { server }, Command::Resume { server }])
                 .collect(),
         ),
-        _ => Action::TakeFirstStep(random.between(0, 3) as usize),
+        _ => Action::TakeFirstStep,
     }
 }
 

@@ -3,7 +3,7 @@
 
 use playground_text::{Lang, Text};
 use raft_core::{NodeId, Random, Rule};
-use raft_playground::model::first_steps::Stage;
+use raft_playground::model::first_steps::{Instruction, Prompt};
 use raft_playground::model::{Layers, Scene};
 use raft_playground::picture::{Picture, Still};
 use raft_playground::session::{Action, Session};
@@ -34,7 +34,7 @@ impl Visit {
 
     /// Takes an action, opens the inspector on something and checks the page.
     pub(super) fn act(&mut self, action: Action, judge: &mut Judge) -> Result<(), String> {
-        let may_rewind = matches!(action, Action::Undo | Action::SeekTo { .. } | Action::TakeFirstStep(_));
+        let may_rewind = matches!(action, Action::Undo | Action::SeekTo { .. } | Action::TakeFirstStep);
         self.session.update(action);
         // The oracle can only move forward, so it starts over.
         if may_rewind {
@@ -90,18 +90,29 @@ impl Visit {
         Ok(())
     }
 
-    /// The first steps that the page suggests must be possible in the real cluster.
+    /// The instruction that Start here gives must be possible in the real cluster.
     fn check_suggested_steps(&self, scene: &Scene) -> Result<(), String> {
-        let oracle = &self.oracle;
-
-        let leads = |server| oracle.now.leads(NodeId(server));
-        let impossible = scene.first_steps.into_iter().find(|step| match step.stage {
-            Stage::AwaitLeader | Stage::AwaitSecondLeader | Stage::AwaitCommit => !oracle.now.has_majority(),
-            Stage::WriteToBoth([new, old]) => !leads(new) || !leads(old),
-            Stage::WriteTo(server) => !leads(server),
-            _ => false,
-        });
-        impossible.map_or(Ok(()), |step| Err(format!("the task {:?} cannot be done", step.stage)))
+        let Prompt::Instruction { instruction, .. } = &scene.first_steps else {
+            return Ok(());
+        };
+        let now = &self.oracle.now;
+        let leads = |server: &u64| now.leads(NodeId(*server));
+        let is_down = |server: &u64| now.is_down(NodeId(*server));
+        let is_possible = match instruction {
+            Instruction::CrashLeader(leader) | Instruction::WriteTo(leader) => leads(leader),
+            Instruction::CutOff { leader, down } => leads(leader) && down.iter().all(is_down),
+            Instruction::WriteToBoth(leaders) => leaders.iter().all(leads),
+            Instruction::Restart(server) => is_down(server),
+            Instruction::Heal => now.world.network().cuts().next().is_some(),
+            Instruction::Retry(write) => !self.oracle.servers_asked(write).is_empty(),
+            Instruction::Write | Instruction::Wait(_) => now.has_majority(),
+            Instruction::StartOver => now.world.servers().len() < 3,
+        };
+        if is_possible {
+            Ok(())
+        } else {
+            Err(format!("the instruction {instruction:?} cannot be followed"))
+        }
     }
 }
 

@@ -178,7 +178,7 @@ fn changes_cluster_is_true_exactly_for_recorded_actions() {
         Action::ReadNext,
         Action::Toggle { server },
         Action::Isolate { server },
-        Action::TakeFirstStep(1),
+        Action::TakeFirstStep,
         Action::Do(Command::TimeOut { server: NodeId(server) }),
     ] {
         assert!(!action.replaces_cluster() && action.changes_cluster(), "{action:?}");

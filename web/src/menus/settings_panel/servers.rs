@@ -69,7 +69,11 @@ fn membership(changes: &MemberChanges, props: &Props) -> Html {
 }
 
 fn new_cluster(cluster: &ClusterSettings, ui: &Ui) -> Html {
-    let size = |servers| choice::number(servers, cluster.servers, Action::SetServers { servers }, ui);
+    let members = cluster
+        .member_changes
+        .as_ref()
+        .map_or(cluster.servers, |changes| changes.members);
+    let size = |servers| choice::number(servers, members, Action::SetServers { servers }, ui);
     let rate = |writes| {
         choice::number(
             writes,

@@ -17,7 +17,7 @@ use crate::ui::recycled_keys::RecycledKeys;
 use crate::ui::solved::Solved;
 
 pub(crate) fn first_steps(page: &Page) -> Part {
-    let props = first_steps::Props::new(page.scene, page.panels.tour_step, page.ui.clone());
+    let props = first_steps::Props::new(page.scene, page.ui.clone());
     Part::new(first_steps::view, props)
 }
 

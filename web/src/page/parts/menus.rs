@@ -12,7 +12,7 @@ use super::Page;
 use super::guide::read_solved_puzzles;
 use crate::guide::hand_in;
 use crate::menus::{
-    actions, conditions, examples, help, lesson_menu, menu, partition_menu, rules, settings_panel, share,
+    actions, conditions, examples, help, lesson_menu, menu, partition_menu, rule_off, rules, settings_panel, share,
 };
 use crate::ui::Part;
 
@@ -124,6 +124,16 @@ pub(crate) fn conditions(page: &Page) -> Part {
         ui: page.ui.clone(),
     };
     Part::new(conditions::view, props)
+}
+
+/// The notice about the rule that was switched off last. An example of that rule, or one that is being followed, speaks
+/// for itself.
+pub(crate) fn rule_off(page: &Page) -> Option<Part> {
+    let scene = page.scene;
+    let rule = scene.cluster.last_off?;
+    let explains_rule = |open: &OpenExample| open.is_followed() || &*open.example.id == rule.id();
+    let is_free_play = scene.trace.is_none() && !has_task(page) && !scene.example.as_ref().is_some_and(explains_rule);
+    (is_free_play && page.appearance.is_full_page).then(|| Part::new(rule_off::view, (rule, page.ui.clone())))
 }
 
 /// Whether a puzzle or the tour is open.

@@ -202,19 +202,16 @@ fn a_reload_keeps_the_lesson_the_experiment_and_the_way_back() {
     }
     class.act(Action::Toggle { server: 3 });
 
-    // Save the visit, including the newcomer's checklist of first steps, and read it back.
-    let first_steps_done = [false, true, true, false];
-    class.session.restore_first_steps(first_steps_done);
+    // Save the visit and read it back.
     let scene = class.session.scene();
     let visit = Visit {
         progress: class.progress.clone(),
         is_lecture: true,
+        first_steps: [false, true, true, false],
         ..Visit::of(&class.session, &scene)
     };
     let restored = Visit::read(&visit.write()).unwrap();
     assert_eq!(restored, visit);
-    assert!(restored.first_steps[1]);
-    assert!(restored.first_steps[2]);
 
     // A new page restores the experiment, and the forward key returns to the lesson.
     let mut reloaded = Class::new(&[]);

@@ -5,15 +5,17 @@
 
 use std::rc::Rc;
 
-use playground_model::first_steps::Stage;
 use playground_model::situation::{Fate, Situation, Write};
-use playground_text::{Text, first_steps as words, story};
-use playground_view::queries::leader_node;
+use playground_text::{Text, first_steps as words, headline, story};
 use playground_view::situation::situation_at;
-use raft_core::{Index, Node, NodeId, Term};
+use raft_core::{Index, NodeId, Term};
 use raft_sim::{Command, MilestoneKind, Moment, Timeline};
 
-use super::{has_established_leader, stage_of_split};
+use super::facts::{
+    are_logs_repaired, are_writes_answered, awaits_opening_write, committed_in, has_both_fates, has_established_leader,
+    is_commit_known, lesson_situation, stuck_write,
+};
+use crate::session::opening;
 
 /// How far to search for an episode's end: in the longest election timeouts, and in simulation steps.
 const TIMEOUTS_MAX: u64 = 6;
@@ -30,8 +32,10 @@ pub(crate) struct Episode {
     pub(crate) acted: Moment,
     pub(crate) to: Moment,
     pub(crate) conclusion: Text,
-    /// The write that is in no log at the end, and that its client will send again.
-    pub(crate) lost: Option<Rc<str>>,
+    /// Explains the second copy of the opening's write, if its retry has left one.
+    pub(crate) closing_note: Option<Text>,
+    /// Whether the history has at most one election before the episode, and another within it.
+    pub(crate) has_second_election: bool,
 }
 
 /// What an episode leads to. Writes are given by their labels, such as `x=1`.
@@ -64,19 +68,29 @@ impl Episode {
         let deadline = world
             .now()
             .after_us(TIMEOUTS_MAX * world.settings().election_timeout_us_max);
+        // The opening's write must be over before the next instruction, or it would turn up there.
+        let finishes_opening =
+            opening::is_under_way(timeline) || awaits_opening_write(&lesson_situation(timeline), timeline);
         loop {
             let mut milestones = copy.milestones().iter();
             if milestones.any(|milestone| milestone.kind == MilestoneKind::Violated) {
                 return None;
             }
-            let situation = situation_at(&copy);
-            if let Some(conclusion) = goal.conclusion(&situation, &copy) {
+            let situation = lesson_situation(&copy);
+            let is_early =
+                finishes_opening && (awaits_opening_write(&situation, &copy) || !is_commit_known(&situation, &copy));
+            if !is_early && let Some(conclusion) = goal.conclusion(&situation, &copy) {
                 let pause = match goal {
                     Goal::Split => pause_before_heal(&situation, &copy),
                     _ => None,
                 };
                 return Some(Episode {
-                    lost: goal.lost_write(&situation).map(|write| write.label.clone()),
+                    closing_note: if finishes_opening {
+                        explain_second_copy(&copy)
+                    } else {
+                        None
+                    },
+                    has_second_election: elections(timeline) <= 1 && elections(&copy) > 1,
                     goal,
                     from,
                     acted: timeline.moment(),
@@ -92,18 +106,35 @@ impl Episode {
     }
 }
 
+fn explain_second_copy(timeline: &Timeline) -> Option<Text> {
+    let situation = situation_at(timeline);
+    let write = situation.writes.iter().find(|write| write.command == 0)?;
+    Some(headline::applied_once(&write.label, write.doubled_on?))
+}
+
+/// How many leaders have been elected up to the cursor.
+fn elections(timeline: &Timeline) -> usize {
+    let past = timeline.milestones().iter();
+    past.filter(|milestone| {
+        matches!(milestone.kind, MilestoneKind::Elected(_)) && milestone.moment <= timeline.moment()
+    })
+    .count()
+}
+
 /// The first moment at which Heal would overwrite the stuck write before its retry arrives. That depends on whose
 /// heartbeat is due first.
 fn pause_before_heal(situation: &Situation, timeline: &Timeline) -> Option<Moment> {
-    if stage_of_split(situation.cut_off_leader()?, situation) != Stage::Heal {
+    if !has_both_fates(situation) {
         return None;
     }
     let mut copy = timeline.fork();
     for _ in 0..PAUSES_MAX {
-        let goal = Goal::repair(&situation_at(&copy))?;
+        let goal = Goal::repair(&lesson_situation(&copy))?;
         let mut healed = copy.fork();
         healed.record(Command::HealAll);
-        if Episode::new(goal, copy.moment(), &healed)?.lost.is_some() {
+        let end = Episode::new(goal.clone(), copy.moment(), &healed)?.to;
+        healed.seek(end);
+        if goal.lost_write(&lesson_situation(&healed)).is_some() {
             return Some(copy.moment());
         }
         copy.step_forward();
@@ -123,7 +154,7 @@ impl Goal {
 
     /// What the reader has seen; `None` until the goal is met.
     fn conclusion(&self, situation: &Situation, timeline: &Timeline) -> Option<Text> {
-        let is_answered = situation.writes.iter().all(|write| write.asked.is_none());
+        let is_answered = are_writes_answered(situation);
         let is_established = has_established_leader(situation, timeline);
         match self {
             &Goal::Branch { left } => {
@@ -202,34 +233,5 @@ fn conclude_split(situation: &Situation) -> Option<Text> {
         (Some(committed), Some(stuck)) => {
             words::only_new_commits(new.server, &committed.label, old.server, &stuck.label)
         }
-    })
-}
-
-fn stuck_write(situation: &Situation) -> Option<&Write> {
-    let mut writes = situation.writes.iter();
-    writes.rfind(|write| matches!(write.fate, Fate::Stuck { .. }))
-}
-
-fn committed_in(term: u64, situation: &Situation) -> Option<&Write> {
-    let mut writes = situation.writes.iter();
-    writes.rfind(|write| matches!(write.fate, Fate::Committed { entry: Some((_, own)), .. } if own == term))
-}
-
-/// Whether the servers that the leader reaches have its commit index.
-fn is_commit_known(situation: &Situation, timeline: &Timeline) -> bool {
-    let world = timeline.world();
-    let commit_index = leader_node(world).map(Node::commit_index);
-    let informed = world
-        .running_nodes()
-        .filter(|node| Some(node.commit_index()) == commit_index);
-    Some(informed.count() as u64) >= situation.sound_leader().map(|leader| leader.reached)
-}
-
-/// Whether every running server has saved the leader's last committed entry, and so all before it.
-fn are_logs_repaired(timeline: &Timeline) -> bool {
-    let world = timeline.world();
-    leader_node(world).is_some_and(|leader| {
-        let mut running = world.servers().iter().filter(|server| server.node().is_some());
-        running.all(|server| server.disk().stable().log.term_at(leader.commit_index()) == Some(leader.current_term()))
     })
 }

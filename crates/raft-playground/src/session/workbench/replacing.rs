@@ -20,7 +20,8 @@ pub struct ReplacedCluster {
 }
 
 impl Workbench {
-    /// Starts a new cluster. Playback, the marked server and an open failure table carry over.
+    /// Starts a new cluster. Playback, the marked server, an open failure table and the way back to the first steps
+    /// carry over.
     pub(crate) fn restart(&mut self, config: Config, seed: u64) {
         let old = self.start_over(config, seed);
         self.playhead.playback = old.playhead.playback.clone();
@@ -31,8 +32,16 @@ impl Workbench {
         if old.selected.current() == Selection::Failures {
             self.select(Selection::Failures);
         }
+        self.first_steps.departure = old.first_steps.departure.clone();
         self.undo_stack
             .replace_cluster(old.playhead.into_timeline(), old.first_steps);
+    }
+
+    /// Shows another workbench's cluster. Playback carries over, and undo brings this cluster back.
+    pub(crate) fn take_cluster_of(&mut self, other: Workbench) {
+        let first_steps = mem::take(&mut self.first_steps);
+        self.undo_stack.replace_cluster(self.timeline().clone(), first_steps);
+        self.return_to_cluster(other.playhead.into_timeline());
     }
 
     /// Shows an example's timeline, paused. The speed carries over.

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use playground_text::{Lang, Text};
 use raft_playground::model::Layers;
 use raft_playground::model::example::Example;
-use raft_playground::model::first_steps::Told;
 use raft_playground::session::{Action, Player, Session};
 use raft_sim::{Moment, Recording};
 
@@ -74,7 +73,7 @@ impl Audience<'_> {
     /// A conclusion is about the cluster at the cursor, or else about the branches, of which the oracle knows nothing.
     pub(super) fn read_conclusion(&mut self) {
         let scene = self.session.scene();
-        let Some(Told::Over { conclusion, .. }) = &scene.told else {
+        let Some(conclusion) = scene.told.as_ref().and_then(|told| told.conclusion.as_ref()) else {
             return;
         };
         if ["gone_back", "branched"].contains(&conclusion.name()) {

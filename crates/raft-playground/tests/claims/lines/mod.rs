@@ -15,6 +15,7 @@ mod scripts;
 use playground_text::Lang;
 use raft_core::Random;
 use raft_playground::model::Layers;
+use raft_playground::model::first_steps::INSTRUCTIONS;
 use raft_playground::model::network::Preset;
 use raft_playground::session::{Action, Command, Player, Session};
 
@@ -76,18 +77,15 @@ fn play_freely(seed: u64, jury: &mut Jury) {
 /// Follows the buttons of Start here. Odd seeds do not wait for the conclusions, and half of those also click
 /// elsewhere.
 fn start_here(seed: u64, jury: &mut Jury) {
-    const WRITE: Action = Action::TakeFirstStep(0);
-    const CRASH: Action = Action::TakeFirstStep(1);
-    const SPLIT: Action = Action::TakeFirstStep(2);
     let random = &mut Random::new(seed);
     let mut audience = Audience::new(format!("Start here {seed}"), Session::opening(), jury);
     audience.session.show_first_steps(true);
     audience.watch(random.between(0, 30_000));
-    for action in [CRASH, WRITE, SPLIT, SPLIT, SPLIT, Action::Play] {
+    for _ in 0..INSTRUCTIONS {
         if seed % 4 == 3 && random.between(0, 1) == 0 {
             audience.act(reader::random_action(random, &audience.session));
         } else {
-            audience.act(action);
+            audience.act(Action::TakeFirstStep);
         }
         audience.act(Action::Play);
         let is_patient = seed.is_multiple_of(2);
