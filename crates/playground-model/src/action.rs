@@ -1,6 +1,6 @@
 //! Everything that the user can do, as plain data for the session to handle.
 //!
-//! The *first steps* are four tasks suggested to a new user.
+//! The *first steps* are the lesson for a new user.
 //!
 //! A change in the past starts a new *branch* of the history. A *trace* is another implementation's event log, which
 //! can only be watched. The *failure table* has a row for each outage that a cluster with zones is tested against.

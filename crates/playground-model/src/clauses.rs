@@ -115,9 +115,13 @@ impl Clause {
         })
     }
 
-    /// Says so if the clause's switch governs another clause too.
+    /// What the clause's switch does, if a reader would expect something else.
     pub fn note(self) -> Option<Text> {
-        (self.rule() == Some(Rule::Majority)).then(words::shared_switch)
+        match self.rule()? {
+            Rule::Majority => Some(words::shared_switch()),
+            Rule::RandomizedTimeouts => Some(words::only_randomness()),
+            _ => None,
+        }
     }
 
     /// The lines of `raft-core` that usually execute the clause.
@@ -192,7 +196,8 @@ mod tests {
         for clause in clauses() {
             let shares_switch =
                 |other: &Clause| other != clause && other.rule().is_some() && other.rule() == clause.rule();
-            assert_eq!(clause.note().is_some(), clauses().any(shares_switch), "{clause:?}");
+            let says_so = clause.note() == Some(words::shared_switch());
+            assert_eq!(says_so, clauses().any(shares_switch), "{clause:?}");
         }
     }
 }

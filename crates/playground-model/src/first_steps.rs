@@ -30,12 +30,13 @@ pub enum Prompt {
         number: u64,
         instruction: Instruction,
     },
-    /// The reader has just carried out the last instruction.
-    Summary,
     /// The lesson is finished, and the reader has gone back in time.
     Rewound,
-    /// The lesson is finished, and the reader has moved on.
-    Finished { can_rewind: bool },
+    Finished {
+        /// Whether the reader has just carried out the last instruction.
+        sums_up: bool,
+        can_rewind: bool,
+    },
     /// The reader is experimenting, so the lesson asks for nothing.
     Suspended,
 }

@@ -82,8 +82,6 @@ pub struct Scene {
     pub details: Option<Rc<Details>>,
     /// What [`Action::Undo`](super::Action::Undo) would revert, as in "crash of S3".
     pub undo: Option<Text>,
-    /// The four steps are: commit a write; crash a leader; cut a leader off from the majority and write to both sides;
-    /// go back in time and change something.
     pub first_steps: Prompt,
     /// What the reader's last step has led to.
     pub told: Option<Told>,

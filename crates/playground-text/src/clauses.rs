@@ -10,6 +10,7 @@ crate::texts! {
     code = "Code for this rule", "规则对应的代码";
     always_on = "This rule cannot be switched off.", "这条规则不能关闭。";
     shared_switch = "One switch for elections and commits", "选举和提交共用这个开关";
+    only_randomness = "The switch only removes the randomness", "这个开关只去掉随机性";
     followed(servers: Vec<crate::Text>) = "{servers}: ", "{servers}：";
     lacked(servers: Vec<crate::Text>) = "{servers} broke the rule: ", "{servers} 没有遵守：";
     figure_2 = "Fig. 2", "图 2";

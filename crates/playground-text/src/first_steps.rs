@@ -37,7 +37,7 @@ crate::texts! {
     heal = "Now heal the network", "现在恢复网络";
     retry(write: &str) = "Let the client try {write} again", "让客户端重试 {write}";
     resume = "Back to the lesson", "回到入门引导";
-    term = "Terms number the elections, and a higher term wins.", "任期就是选举的轮次，以更高的任期为准。";
+    term = "Terms number the elections; the latest one counts.", "任期就是选举的轮次，以最新的任期为准。";
     // What a step has shown.
     replaced(old, new) = "The cluster survived {old:name}’s crash, because a majority was left to elect {new:name}.",
         "{old:name} 宕机也不要紧：剩下的节点仍然过半，选出了 {new:name}。";
@@ -62,14 +62,14 @@ crate::texts! {
         "{old:name} 遇到更高的任期就退位了，日志以 {new:name} 的为准。";
     retried(write: &str, leader) = "{write} was never confirmed, so its client retried, and {leader:name} committed it as a new entry.",
         "{write} 一直没得到确认，客户端便重试，{leader:name} 把它作为新条目提交了。";
-    gone_back(branch) = "You have gone back in time, and what came later is still there, on branch {branch}.",
-        "你回到了过去；之后发生的事都还在，保存在分支 {branch}。";
+    gone_back = "You have gone back in time. Whatever you do now, what came later is kept.",
+        "你回到了过去。无论现在做什么，之后发生的事都会保留。";
     branched(new, old) = "You changed the past, so this is branch {new}; the earlier history is kept as branch {old}.",
         "你改变了过去，现在是分支 {new}；原来的历史保留在分支 {old}。";
     // The end.
-    summary_of_election = "A majority replaced the crashed leader.", "Leader 宕机后，过半节点选出了新的。";
+    summary_of_election = "A majority replaced the crashed leader.", "Leader 宕机后，过半节点选出了新 Leader。";
     summary_of_commit = "Only what a majority stored was committed.", "只有过半节点存下的写入才会提交。";
-    summary_of_partition = "Even with two leaders, no commit was lost.", "即使有两个 Leader，已提交的也没有丢。";
+    summary_of_partition = "Committed writes survived the partition.", "经历了网络分区，已提交的写入也没有丢失。";
     rewind = "Rewind and try something else", "回到过去，换个做法";
     try_something_else = "Now try something else.", "现在换个做法试试。";
     try_crashing(leader) = "Try something else: crash {leader:name}.", "换个做法：让 {leader:name} 宕机。";

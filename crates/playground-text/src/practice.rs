@@ -7,7 +7,6 @@ crate::texts! {
 
     /// The tab's name.
     puzzle = "Puzzle", "谜题";
-    /// In "Start here", before the tour and the puzzles.
     solve_a_puzzle = "Solve a puzzle", "解一道谜题";
     puzzle_of(nth, of) = "Puzzle {nth} of {of}", "谜题 {nth}/{of}";
     goals = "Goals", "目标";

@@ -33,7 +33,6 @@ pub struct SessionView {
     pub marked: Option<u64>,
     /// What Undo would revert, as in "crash of S3".
     pub undo: Option<Text>,
-    /// The checklist for new visitors.
     pub first_steps: Prompt,
     pub told: Option<Told>,
     pub random_faults: Option<FaultCounts>,

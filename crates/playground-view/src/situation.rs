@@ -41,11 +41,16 @@ pub fn situation_at(timeline: &Timeline) -> Situation {
         down: down_servers(world).map(|server| server.0).collect(),
         stalled: stalled_voters(world),
         has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
-        is_raft: world.rules() == Rules::ALL && !has_violation(world),
+        is_raft: is_raft(world),
         writes: writes(timeline, &leaders),
         errand: latest_errand(timeline),
         leaders,
     }
+}
+
+/// See [`Situation::is_raft`].
+pub fn is_raft(world: &World) -> bool {
+    world.rules() == Rules::ALL && !has_violation(world)
 }
 
 fn has_violation(world: &World) -> bool {

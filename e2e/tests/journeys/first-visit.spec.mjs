@@ -82,7 +82,7 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.page.keyboard.press("Escape");
 
   await visitor.button(t("first_steps.rewind")).click();
-  await expect(guide).toContainText(t("first_steps.gone_back", 1));
+  await expect(guide).toContainText(t("first_steps.gone_back"));
   await expect(guide).toContainText(t("first_steps.try_crashing", thirdLeader));
   await stop("the past");
 

@@ -159,10 +159,7 @@ impl App {
         };
 
         // Take the user's own cluster out of the session while the target is opened, and put it back below.
-        let own_cluster = match visit.home {
-            Some((code, shows_failures)) => self.session.get_mut().find_home(&code, shows_failures),
-            None => None,
-        };
+        let own_cluster = visit.home.and_then(|home| self.session.get_mut().find_home(&home));
 
         let navigation = match visit.target {
             Some(LinkTarget::Recording(code)) => {

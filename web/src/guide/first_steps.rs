@@ -56,11 +56,10 @@ pub(crate) fn view(props: &Props) -> Html {
         Prompt::Rewound => invitation(props.leader.map_or_else(words::try_something_else, words::try_crashing)),
         Prompt::Instruction { number, instruction } => instruction_button(*number, instruction, props).view(ui),
         Prompt::Suspended => Button::plain(words::resume(), Action::ResumeFirstSteps).view(ui),
-        Prompt::Summary => ways_on(true, ui),
-        Prompt::Finished { can_rewind } => ways_on(*can_rewind, ui),
+        Prompt::Finished { can_rewind, .. } => ways_on(*can_rewind, ui),
     };
-    let is_over = !props.is_film_under_way() && matches!(props.prompt, Prompt::Summary | Prompt::Finished { .. });
-    let has_summary = is_over && props.prompt == Prompt::Summary;
+    let is_over = !props.is_film_under_way() && matches!(props.prompt, Prompt::Finished { .. });
+    let has_summary = is_over && matches!(props.prompt, Prompt::Finished { sums_up: true, .. });
     html! {
         <section
             class={classes!("first-steps", has_summary.then_some("summed-up"))}

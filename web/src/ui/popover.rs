@@ -111,8 +111,14 @@ fn return_focus(closed: &Element) {
 
 /// On a button that has opened a popover, the arrow keys move the focus into that popover.
 pub(crate) fn on_opener_key(event: &KeyboardEvent) {
+    let Some(button) = dom::target(event) else { return };
+    let selector = match button.get_attribute("popovertarget").unwrap_or_default().as_str() {
+        // The main menu also opens the header's other menus.
+        "main-menu" => "header > :popover-open".to_owned(),
+        id => format!("#{id}:popover-open"),
+    };
     if !dom::has_modifier(event)
-        && let Some(popover) = dom::target(event).and_then(|button| dom::find_near(&button, ".popover:popover-open"))
+        && let Some(popover) = dom::find_near(&button, &selector)
         && move_focus(&popover, &event.key())
     {
         dom::consume(event);

@@ -12,7 +12,7 @@ use std::rc::Rc;
 use playground_model::{Scene, Selection};
 
 use super::{HandIn, LessonProgress, LinkTarget, records};
-use crate::session::Session;
+use crate::session::{SavedHome, Session};
 
 /// The first field, which names the format's version. A visit saved in another version is ignored. That is acceptable
 /// because a visit only lasts as long as its tab.
@@ -46,9 +46,8 @@ pub struct Visit {
     pub is_paced: bool,
     /// Whether the failure table, which lists the effects of outages, is open.
     pub shows_failures: bool,
-    /// The user's own cluster, to which closing the example or outage returns: its encoded history, and whether its
-    /// failure table was open. See [`Session::home_code`].
-    pub home: Option<(String, bool)>,
+    /// The user's own cluster, to which closing the example or outage returns.
+    pub home: Option<SavedHome>,
     /// The lesson that is being taught, and how far it has got.
     pub progress: Option<LessonProgress>,
     /// The name and the answer that a student has typed for a puzzle or homework.
@@ -68,7 +67,7 @@ impl Visit {
             asks_questions: practice.is_some_and(|practice| practice.asks_questions),
             is_paced: scene.is_paced,
             shows_failures: scene.selection == Selection::Failures,
-            home: session.home_code(),
+            home: session.saved_home(),
             is_playing: session.is_playing(),
             slowdown_milli: scene.slowdown_milli,
             instruction: session.save_instruction(),
@@ -79,7 +78,7 @@ impl Visit {
     /// Serializes the visit. An absent value becomes an empty field.
     pub fn write(&self) -> String {
         let mut text = String::new();
-        let (home, home_shows_failures) = self.home.clone().unwrap_or_default();
+        let home = self.home.clone().unwrap_or_default();
         let fields: [&str; 7] = [
             FORMAT_VERSION,
             &self.target.as_ref().map(LinkTarget::to_string).unwrap_or_default(),
@@ -95,12 +94,12 @@ impl Visit {
                 self.asks_questions,
                 self.is_paced,
                 self.shows_failures,
-                home_shows_failures,
+                home.shows_failures,
             ]),
             &self.progress.as_ref().map(LessonProgress::write).unwrap_or_default(),
         ];
         let [task, name, answer] = self.hand_in.fields();
-        let newer_fields: [&str; 5] = [task, name, answer, &home, &self.instruction];
+        let newer_fields: [&str; 6] = [task, name, answer, &home.code, &self.instruction, &home.first_steps];
         records::write(&mut text, &[&fields[..], &newer_fields[..]].concat());
         text
     }
@@ -124,7 +123,7 @@ impl Visit {
         ] = *flags;
 
         // Earlier releases did not store these, so a missing field is empty and a missing flag is false.
-        let [task, name, answer, home, instruction] =
+        let [task, name, answer, home, instruction, home_first_steps] =
             array::from_fn(|nth| newer_fields.get(nth).map_or("", String::as_str));
         let [is_paced, shows_failures, home_shows_failures] = array::from_fn(|nth| newer_flags.get(nth) == Some(&true));
 
@@ -142,7 +141,11 @@ impl Visit {
             asks_questions,
             is_paced,
             shows_failures,
-            home: (!home.is_empty()).then(|| (home.to_owned(), home_shows_failures)),
+            home: (!home.is_empty()).then(|| SavedHome {
+                code: home.to_owned(),
+                shows_failures: home_shows_failures,
+                first_steps: home_first_steps.to_owned(),
+            }),
             progress: LessonProgress::read(progress),
             hand_in: HandIn::of([task, name, answer]),
         })

@@ -38,6 +38,9 @@ impl Session {
         if cursor != cursor_before {
             self.place.note_move(cursor);
         }
+        if changes_cluster {
+            self.end_empty_experiment();
+        }
         if let Some(before) = before {
             self.guide_after(before);
         }

@@ -4,9 +4,9 @@
 use playground_model::Action;
 use playground_model::first_steps::{Instruction, Prompt, Told};
 use playground_text::first_steps as words;
-use playground_view::situation::situation_at;
+use playground_view::situation::is_raft;
 use raft_core::Term;
-use raft_sim::{Command, Moment};
+use raft_sim::{Code, Command, Moment};
 
 use super::Session;
 use super::first_steps::{self, Before, Departure, Episode, Goal};
@@ -21,9 +21,7 @@ impl Session {
 
     /// The lesson promises what Raft guarantees, so it also stops if a link or an attribute has turned a rule off.
     fn is_lesson_suspended(&self) -> bool {
-        self.bench.first_steps.departure.is_some()
-            || self.bench.random_faults.is_some()
-            || !situation_at(self.timeline()).is_raft
+        self.bench.first_steps.departure.is_some() || self.bench.random_faults.is_some() || !is_raft(self.world())
     }
 
     /// The episode at the cursor, while the reader can see its words. Its end outlasts a look at another tab.
@@ -121,7 +119,7 @@ impl Session {
             })
         } else {
             self.has_rewound().then(|| Told {
-                conclusion: Some(words::gone_back(self.timeline().branch_number())),
+                conclusion: Some(words::gone_back()),
                 note: None,
             })
         }
@@ -136,7 +134,7 @@ impl Session {
 
     /// Notes the tasks that are done at the cursor, and says what the lesson asks there.
     pub(super) fn prompt(&mut self) -> Prompt {
-        if self.is_lesson_suspended() {
+        if self.is_lesson_suspended() || self.example.open().is_some() {
             return Prompt::Suspended;
         }
         let timeline = self.bench.playhead.timeline();
@@ -168,6 +166,18 @@ impl Session {
         self.forget_episode();
     }
 
+    /// Takes the lesson up again if the experiment has been undone, or has had no effect.
+    pub(super) fn end_empty_experiment(&mut self) {
+        let recording = self.bench.playhead.timeline().recording();
+        let is_unchanged =
+            |departure: &mut Departure| Code::decode(&departure.code).is_ok_and(|code| code.recording == *recording);
+        if self.bench.random_faults.is_none()
+            && let Some(departure) = self.bench.first_steps.departure.take_if(is_unchanged)
+        {
+            self.restore_instruction(&departure.instruction, Default::default());
+        }
+    }
+
     /// Returns to where the reader left the lesson, or else to its opening. Undo brings the experiment back.
     pub(super) fn resume_lesson(&mut self) {
         let departure = self.bench.first_steps.departure.clone();
@@ -177,7 +187,7 @@ impl Session {
         });
         let (bench, instruction) = left.unwrap_or_else(|| (Workbench::opening(), "".into()));
         self.bench.take_cluster_of(bench);
-        self.questions.close();
+        self.adopt_cluster();
         self.follow_history();
         self.restore_instruction(&instruction, Default::default());
         if self.finished_episode().is_some() {

@@ -18,6 +18,16 @@ pub struct Home {
     shows_failures: bool,
 }
 
+/// What a reload keeps of a [`Home`].
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SavedHome {
+    /// The encoded history.
+    pub code: String,
+    pub shows_failures: bool,
+    /// In the format of `Session::save_instruction`.
+    pub first_steps: String,
+}
+
 impl Home {
     /// Saves the cluster on the workbench. Returns `None` if the cluster is unused, as when a link opens an example.
     pub(super) fn of(bench: &Workbench) -> Option<Home> {
@@ -49,12 +59,12 @@ impl Home {
         }
     }
 
-    pub(super) fn code(&self) -> String {
-        code_of(&self.timeline)
-    }
-
-    pub(super) fn shows_failures(&self) -> bool {
-        self.shows_failures
+    pub(super) fn save(&self) -> SavedHome {
+        SavedHome {
+            code: code_of(&self.timeline),
+            shows_failures: self.shows_failures,
+            first_steps: self.first_steps.write(),
+        }
     }
 
     pub(super) fn has_recording(&self, recording: &Recording) -> bool {
@@ -95,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn closing_returns_to_the_cluster_with_its_branches_ticks_and_undo() {
+    fn closing_returns_to_the_cluster_with_its_branches_first_steps_and_undo() {
         let mut session = session_with_branches();
         let before = session.scene();
         let code = session.code();
@@ -120,18 +130,20 @@ mod tests {
     fn closing_returns_to_the_cluster_after_a_reload() {
         let mut session = session_with_branches();
         let code = session.code();
+        let prompt = session.scene().first_steps.clone();
         open_example(&mut session, "roles");
-        let (stored, shows_failures) = session.home_code().unwrap();
+        let saved = session.saved_home().unwrap();
         let mut reloaded = Session::new(1);
         open_example(&mut reloaded, "roles");
-        let home = reloaded.find_home(&stored, shows_failures).unwrap();
+        let home = reloaded.find_home(&saved).unwrap();
         reloaded.keep_home(home);
         reloaded.update(Action::CloseExample);
         assert_eq!(reloaded.code(), code);
+        assert_eq!(reloaded.scene().first_steps, prompt);
     }
 
     #[test]
-    fn undoing_a_new_cluster_brings_the_ticks_back() {
+    fn undoing_a_new_cluster_brings_the_first_steps_back() {
         let mut session = session_with_branches();
         let before = session.scene().first_steps.clone();
         session.update(Action::Reset { seed: 5 });

@@ -72,7 +72,7 @@ pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Mom
 pub use announcer::Notice;
 pub use config::WRITES_PER_SECOND_MAX;
 pub use example::{Solution, TOUR_STEPS, check_solution};
-pub use home::Home;
+pub use home::{Home, SavedHome};
 pub use link_replay::{LinkReplay, Replay};
 pub use options::{OPTIONS, parse_election_timeout, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::Player;

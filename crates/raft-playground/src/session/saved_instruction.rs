@@ -27,14 +27,10 @@ impl Session {
     /// The text for [`Session::restore_instruction`].
     pub fn save_instruction(&self) -> String {
         let steps = &self.bench.first_steps;
-        if let Some(Departure { code, instruction }) = &steps.departure {
-            return format!("left {code} {instruction}");
+        if steps.departure.is_some() {
+            return steps.write();
         }
-        let mut words = vec![
-            "tasks".to_owned(),
-            steps.progress.write(),
-            write_moment(self.timeline().end()),
-        ];
+        let mut words = vec![steps.write(), write_moment(self.timeline().end())];
         if let Some(episode) = &self.place.episode
             && self.timeline().moment() <= episode.to
             && let Some(goal) = write_goal(&episode.goal)

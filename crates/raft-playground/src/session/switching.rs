@@ -19,7 +19,7 @@ use playground_view::failure_table::table_config;
 use raft_sim::{Code, CodeError, Config, Timeline};
 
 use super::example::{ActiveExample, ExampleState};
-use super::{Action, Home, LinkReplay, ReplacedCluster, Replay, Session};
+use super::{Action, Home, LinkReplay, ReplacedCluster, Replay, SavedHome, Session};
 
 impl Session {
     /// Creates a session by replaying a code up to its moment, where it is paused. The [`Replay`] says whether the
@@ -79,26 +79,27 @@ impl Session {
         self.update(Action::Pause);
     }
 
-    /// The code of the user's own cluster while it is set aside, and whether it showed its failure table.
-    pub fn home_code(&self) -> Option<(String, bool)> {
-        self.home.as_ref().map(|home| (home.code(), home.shows_failures()))
+    /// The user's own cluster while it is set aside.
+    pub fn saved_home(&self) -> Option<SavedHome> {
+        self.home.as_deref().map(Home::save)
     }
 
-    /// Recovers the home from the values of [`Session::home_code`], after a reload or the browser's Back or Forward.
+    /// Recovers the home from [`Session::saved_home`], after a reload or the browser's Back or Forward.
     /// Returns `None` if the code is invalid.
     ///
     /// This takes the current home out of the session. The caller should open the example or the outage next, and then
     /// pass the result to [`Session::keep_home`].
-    pub fn find_home(&mut self, code: &str, shows_failures: bool) -> Option<Box<Home>> {
-        let recording = Code::decode(code).ok()?.recording;
+    pub fn find_home(&mut self, saved: &SavedHome) -> Option<Box<Home>> {
+        let recording = Code::decode(&saved.code).ok()?.recording;
         // Prefer the cluster in memory, because a code has neither branches nor an undo history.
         if let Some(home) = self.take_or_save_home()
             && home.has_recording(&recording)
         {
             return Some(home);
         }
-        let (session, _) = Session::with_code(code).ok()?;
-        Some(Box::new(Home::rebuilt(&session.bench, shows_failures)))
+        let (mut session, _) = Session::with_code(&saved.code).ok()?;
+        session.restore_instruction(&saved.first_steps, Default::default());
+        Some(Box::new(Home::rebuilt(&session.bench, saved.shows_failures)))
     }
 
     /// Sets the cluster to restore when the open example or outage is closed.
@@ -130,6 +131,11 @@ impl Session {
             return;
         }
         self.bench.restart(config, seed);
+        self.adopt_cluster();
+    }
+
+    /// Makes the cluster on screen the user's own, and forgets what belonged to the previous one.
+    pub(super) fn adopt_cluster(&mut self) {
         self.example.forget_closed();
         self.questions.close();
         self.prepared_history = None;

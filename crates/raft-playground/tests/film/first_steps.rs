@@ -14,6 +14,10 @@ use crate::controls::Controls;
 
 /// The instruction's button.
 const BUTTON: Action = Action::TakeFirstStep;
+const SUMMARY: Prompt = Prompt::Finished {
+    sums_up: true,
+    can_rewind: true,
+};
 
 /// The first visit, in which the reader waits this long after the opening.
 fn visit(wait_ms: u64) -> Session {
@@ -72,7 +76,7 @@ fn each_button_leads_to_its_conclusion_whenever_the_reader_begins() {
         assert_eq!(counter(session), 6);
         check(session, BUTTON, "its client retried");
         assert_eq!(session.holds("the leader has x=4"), Ok(true));
-        assert_eq!(session.scene().first_steps, Prompt::Summary);
+        assert_eq!(session.scene().first_steps, SUMMARY);
     }
 }
 
@@ -80,7 +84,7 @@ fn each_button_leads_to_its_conclusion_whenever_the_reader_begins() {
 fn after_the_summary_a_change_to_the_past_has_another_outcome() {
     let session = &mut visit(0);
     follow(session, INSTRUCTIONS);
-    assert_eq!(session.scene().first_steps, Prompt::Summary);
+    assert_eq!(session.scene().first_steps, SUMMARY);
     session.update(Action::RewindFirstSteps);
     assert_eq!(session.scene().first_steps, Prompt::Rewound);
     assert!(conclusion(session).contains("gone back in time"));
@@ -89,7 +93,13 @@ fn after_the_summary_a_change_to_the_past_has_another_outcome() {
     let server = session.scene().leader.unwrap();
     check(session, Action::Crash { server }, "this is branch 2");
     assert!(session.scene().situation.shortage.is_some());
-    assert_eq!(session.scene().first_steps, Prompt::Finished { can_rewind: false });
+    assert_eq!(
+        session.scene().first_steps,
+        Prompt::Finished {
+            sums_up: false,
+            can_rewind: false
+        }
+    );
 }
 
 #[test]
@@ -131,7 +141,7 @@ fn the_openings_write_ends_within_the_first_instruction() {
             }
             assert!(!texts.concat().contains("x=1"), "{wait_ms} ms: {texts:#?}");
         }
-        assert_eq!(session.scene().first_steps, Prompt::Summary);
+        assert_eq!(session.scene().first_steps, SUMMARY);
     }
 }
 
@@ -213,6 +223,45 @@ fn the_counter_goes_back_with_undo_and_rewinding() {
 }
 
 #[test]
+fn returning_to_a_branch_brings_its_progress_back() {
+    let session = &mut visit(0);
+    let us = session.now_us();
+    follow(session, 3);
+    session.update(Action::SeekTo { us: us - 1_000 });
+    session.update(Action::Toggle { server: 3 });
+    assert_eq!(counter(session), 1);
+    session.update(Action::CycleBranches);
+    assert_eq!(counter(session), 4);
+}
+
+#[test]
+fn undoing_an_experiment_takes_the_lesson_up_again() {
+    for experiment in [Action::SetServers { servers: 3 }, Action::ToggleSwitch(Switch::PreVote)] {
+        let session = &mut visit(0);
+        follow(session, 2);
+        session.update(experiment);
+        assert_eq!(session.scene().first_steps, Prompt::Suspended);
+        session.update(Action::Undo);
+        assert_eq!(counter(session), 3);
+    }
+}
+
+#[test]
+fn a_network_that_was_healed_link_by_link_can_be_rewound() {
+    let session = &mut visit(0);
+    follow(session, 4);
+    let cuts = session.world().network().cuts();
+    let heals = cuts.map(|(from, to)| Command::Heal { from, to }).collect();
+    check(session, Action::DoAll(heals), "was overwritten");
+    follow(session, 1);
+    assert_eq!(session.scene().first_steps, SUMMARY);
+    let before = session.timeline().moment();
+    session.update(Action::RewindFirstSteps);
+    assert!(session.timeline().moment() < before);
+    assert_eq!(session.holds("two servers lead"), Ok(true));
+}
+
+#[test]
 fn an_early_heal_repeats_the_partition_without_counting_back() {
     let session = &mut visit(0);
     follow(session, 3);
@@ -222,7 +271,7 @@ fn an_early_heal_repeats_the_partition_without_counting_back() {
     };
     assert!(number == 4 && matches!(instruction, Instruction::CutOff { .. }));
     follow(session, 4);
-    assert_eq!(session.scene().first_steps, Prompt::Summary);
+    assert_eq!(session.scene().first_steps, SUMMARY);
 }
 
 #[test]
@@ -428,12 +477,15 @@ fn progress_from_earlier_releases_still_opens() {
             if !text.is_empty() {
                 assert_eq!(conclusion(reopened), conclusion(session));
                 follow(reopened, INSTRUCTIONS - done);
-                assert_eq!(reopened.scene().first_steps, Prompt::Summary);
+                assert_eq!(reopened.scene().first_steps, SUMMARY);
             }
         }
     }
     let finished = &mut reopen(&visit(0), [true; 4], "");
-    assert_eq!(finished.scene().first_steps, Prompt::Summary);
+    assert!(matches!(
+        finished.scene().first_steps,
+        Prompt::Finished { sums_up: true, .. }
+    ));
 }
 
 #[test]

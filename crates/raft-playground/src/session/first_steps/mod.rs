@@ -61,6 +61,14 @@ impl Before {
 }
 
 impl FirstSteps {
+    /// The beginning of the text of `Session::save_instruction`, or all of it while the lesson is suspended.
+    pub(crate) fn write(&self) -> String {
+        match &self.departure {
+            Some(Departure { code, instruction }) => format!("left {code} {instruction}"),
+            None => format!("tasks {}", self.progress.write()),
+        }
+    }
+
     /// What an action's commands lead to, if they carry out an instruction that is still open.
     pub(crate) fn goal_of(&self, commands: &[Command], before: &Before, timeline: &Timeline) -> Option<Goal> {
         if self.progress.is_finished() {
@@ -99,8 +107,8 @@ impl FirstSteps {
                 number: done + 1,
                 instruction,
             },
-            None if self.progress.is_just_finished(timeline) => Prompt::Summary,
             None => Prompt::Finished {
+                sums_up: self.progress.is_just_finished(timeline),
                 can_rewind: last_heal(timeline).is_some(),
             },
         }
@@ -136,10 +144,14 @@ fn fits_lesson(command: &Command) -> bool {
     )
 }
 
-/// The moment at which the network was last healed before the cursor.
+/// The moment at which the network was last healed before the cursor. Healing link by link takes several commands.
 pub(crate) fn last_heal(timeline: &Timeline) -> Option<Moment> {
-    let mut commands = past_commands(timeline).iter();
-    let (moment, _) = commands.rfind(|(_, command)| *command == Command::HealAll)?;
+    let heals = |(_, command): &&(Moment, Command)| matches!(command, Command::HealAll | Command::Heal { .. });
+    let newest_first = past_commands(timeline).iter().rev();
+    let (moment, _) = newest_first
+        .skip_while(|command| !heals(command))
+        .take_while(heals)
+        .last()?;
     Some(*moment)
 }
 

@@ -1,7 +1,9 @@
 //! Which of the lesson's tasks the reader has done.
 //!
-//! Each task is noted with its step in one history. It does not count while the cursor is before that step, and is
-//! forgotten when the history before it changes, so undo and rewinding need no special handling.
+//! Each task is noted with its step in one history. It does not count while the cursor is before that step, or in a
+//! history that has diverged before it, so undo and rewinding need no special handling.
+
+use std::mem;
 
 use playground_model::situation::Situation;
 use playground_view::queries::{has_cuts, past_commands};
@@ -40,10 +42,21 @@ impl Task {
     ];
 }
 
-/// A step here is a number of steps that the world has taken.
+/// How many histories keep their notes after the reader has left them.
+const FORMER_MAX: usize = 20;
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Progress {
-    /// The commands of the history that the steps belong to.
+    notes: Notes,
+    /// The notes of the histories that the reader has left, oldest first. Undo or the list of branches can lead back.
+    former: Vec<Notes>,
+    /// Unlike the notes, this outlasts a change to the past.
+    is_finished: bool,
+}
+
+/// What was done in one history. A step here is a number of steps that the world has taken.
+#[derive(Clone, Debug, Default)]
+struct Notes {
     commands: Vec<(Moment, Command)>,
     /// For each task, the step at which it was done.
     done_at: [Option<u64>; Task::ALL.len()],
@@ -51,8 +64,26 @@ pub(crate) struct Progress {
     crashed_at: Option<u64>,
     /// The step after the reader's latest write while no leader was cut off.
     written_at: Option<u64>,
-    /// Unlike the tasks, this outlasts a change to the past.
-    is_finished: bool,
+}
+
+impl Notes {
+    fn steps(&self) -> impl Iterator<Item = Option<u64>> {
+        self.done_at.into_iter().chain([self.crashed_at, self.written_at])
+    }
+
+    fn steps_mut(&mut self) -> impl Iterator<Item = &mut Option<u64>> {
+        self.done_at
+            .iter_mut()
+            .chain([&mut self.crashed_at, &mut self.written_at])
+    }
+
+    /// The step from which on another history differs.
+    fn divergence(&self, commands: &[(Moment, Command)]) -> Option<u64> {
+        let pairs = self.commands.iter().zip(commands);
+        let shared = pairs.take_while(|(known, other)| known == other).count();
+        let first_differing = [self.commands.get(shared), commands.get(shared)].into_iter().flatten();
+        first_differing.map(|(moment, _)| moment.step).min()
+    }
 }
 
 impl Progress {
@@ -61,7 +92,7 @@ impl Progress {
     }
 
     pub(crate) fn is_done(&self, task: Task, timeline: &Timeline) -> bool {
-        self.done_at[task as usize].is_some_and(|step| step <= timeline.world().steps())
+        self.notes.done_at[task as usize].is_some_and(|step| step <= timeline.world().steps())
     }
 
     /// How many tasks are done at the cursor.
@@ -71,29 +102,34 @@ impl Progress {
 
     /// Whether every task is done, and no command has followed.
     pub(super) fn is_just_finished(&self, timeline: &Timeline) -> bool {
-        let last_command = self.commands.last().map(|(moment, _)| moment.step);
-        let last_task = self.done_at.iter().flatten().max().copied();
+        let last_command = self.notes.commands.last().map(|(moment, _)| moment.step);
+        let last_task = self.notes.done_at.iter().flatten().max().copied();
         Task::ALL.iter().all(|&task| self.is_done(task, timeline)) && last_command < last_task
     }
 
-    /// Forgets whatever was done after the timeline's history diverges from the known one.
-    pub(crate) fn follow(&mut self, timeline: &Timeline) {
+    /// Switches to the notes of the timeline's history. A new history inherits those from before it diverges.
+    fn follow(&mut self, timeline: &Timeline) {
         let commands = &timeline.recording().commands;
-        let pairs = self.commands.iter().zip(commands);
-        let shared = pairs.take_while(|(known, current)| known == current).count();
-        let first_differing = [self.commands.get(shared), commands.get(shared)].into_iter().flatten();
-        if let Some(divergence) = first_differing.map(|(moment, _)| moment.step).min() {
-            for step in self.steps_mut() {
-                step.take_if(|step| *step > divergence);
+        let Some(divergence) = self.notes.divergence(commands) else {
+            return;
+        };
+        let next = match self.former.iter().position(|notes| notes.commands == *commands) {
+            Some(nth) => self.former.remove(nth),
+            None => {
+                let mut inherited = Notes {
+                    commands: commands.clone(),
+                    ..self.notes
+                };
+                for step in inherited.steps_mut() {
+                    step.take_if(|step| *step > divergence);
+                }
+                inherited
             }
-            self.commands.clone_from(commands);
+        };
+        self.former.push(mem::replace(&mut self.notes, next));
+        if self.former.len() > FORMER_MAX {
+            self.former.remove(0);
         }
-    }
-
-    fn steps_mut(&mut self) -> impl Iterator<Item = &mut Option<u64>> {
-        self.done_at
-            .iter_mut()
-            .chain([&mut self.crashed_at, &mut self.written_at])
     }
 
     /// Notes the reader's command, which has just been recorded. `before` is the situation that it has changed.
@@ -105,10 +141,10 @@ impl Progress {
         let step = timeline.world().steps();
         let leader = before.sound_leader().map(|leader| leader.server);
         if matches!(command, Command::Crash { server } if Some(server.0) == leader) {
-            self.crashed_at.get_or_insert(step);
+            self.notes.crashed_at.get_or_insert(step);
         }
         if written(command).is_some() && before.cut_off_leader().is_none() {
-            self.written_at = Some(step);
+            self.notes.written_at = Some(step);
         }
     }
 
@@ -121,7 +157,7 @@ impl Progress {
         let situation = facts::lesson_situation(timeline);
         for task in Task::ALL {
             if !self.is_done(task, timeline) && self.is_shown(task, &situation, timeline) {
-                self.done_at[task as usize] = Some(timeline.world().steps());
+                self.notes.done_at[task as usize] = Some(timeline.world().steps());
             }
         }
         self.is_finished = Task::ALL.iter().all(|&task| self.is_done(task, timeline));
@@ -130,10 +166,13 @@ impl Progress {
     fn is_shown(&self, task: Task, situation: &Situation, timeline: &Timeline) -> bool {
         let has_leader = facts::has_established_leader(situation, timeline);
         match task {
-            Task::CrashLeader => self.crashed_at.is_some_and(|step| has_election_since(step, timeline)),
-            Task::Write => self.written_at.is_some_and(|step| {
+            Task::CrashLeader => self
+                .notes
+                .crashed_at
+                .is_some_and(|step| has_election_since(step, timeline)),
+            Task::Write => self.notes.written_at.is_some_and(|step| {
                 let mut committed = situation.writes.iter().filter(|write| write.is_committed());
-                committed.any(|write| self.commands[write.command].0.step + 1 == step)
+                committed.any(|write| self.notes.commands[write.command].0.step + 1 == step)
             }),
             Task::CutOff => situation.sound_leader().is_some() && situation.cut_off_leader().is_some(),
             Task::WriteToBoth => facts::has_both_fates(situation) && !facts::awaits_opening_write(situation, timeline),
@@ -148,8 +187,7 @@ impl Progress {
 impl Progress {
     /// The steps, and whether the lesson is finished, separated by commas. An empty field means none.
     pub(crate) fn write(&self) -> String {
-        let steps = self.done_at.into_iter().chain([self.crashed_at, self.written_at]);
-        let fields = steps.chain([self.is_finished.then_some(1)]);
+        let fields = self.notes.steps().chain([self.is_finished.then_some(1)]);
         let fields: Vec<_> = fields
             .map(|field| field.map(|number| number.to_string()).unwrap_or_default())
             .collect();
@@ -161,7 +199,7 @@ impl Progress {
         let mut progress = Progress::default();
         progress.follow(timeline);
         let mut fields = text.split(',').map(|field| field.parse().ok());
-        for step in progress.steps_mut() {
+        for step in progress.notes.steps_mut() {
             *step = fields.next().flatten();
         }
         progress.is_finished = fields.next().flatten().is_some();
@@ -177,11 +215,15 @@ impl Progress {
         let own_commands = &timeline.recording().commands[opening::given_commands(timeline.recording())..];
         let last_write = own_commands.iter().rfind(|(_, command)| written(command).is_some());
         let is_split = situation_at(timeline).cut_off_leader().is_some();
-        Progress {
+        let notes = Notes {
             commands: timeline.recording().commands.clone(),
             done_at: [crash, write, split, split, is_finished, is_finished].map(|is_done| is_done.then_some(step)),
             crashed_at: has_crashed_leader.then_some(step),
             written_at: last_write.filter(|_| !is_split).map(|(moment, _)| moment.step + 1),
+        };
+        Progress {
+            notes,
+            former: Vec::new(),
             is_finished,
         }
     }

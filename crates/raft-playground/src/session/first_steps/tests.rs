@@ -123,7 +123,7 @@ fn after_any_clicks_the_buttons_lead_to_the_end_and_the_counter_never_falls() {
         for click in 0.. {
             assert!(click < 100, "seed {seed} is stuck at {:?}", session.instruction());
             match session.scene().first_steps {
-                Prompt::Summary | Prompt::Finished { .. } => break,
+                Prompt::Finished { .. } => break,
                 Prompt::Instruction { number, .. } => {
                     assert!((highest..=INSTRUCTIONS).contains(&number), "seed {seed}");
                     highest = number;
