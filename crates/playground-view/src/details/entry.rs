@@ -12,7 +12,7 @@ mod history;
 use playground_model::details::EntryDetails;
 use playground_model::{Selection, Tally, label};
 use playground_text::{Text, logs};
-use raft_core::{Configuration, Index, Node, NodeId, Payload, Position, Rule, Rules, Term};
+use raft_core::{Index, Node, NodeId, Payload, Position, Rule, Rules, Term};
 use raft_sim::{InitialDisk, Server, Timeline, World, kv};
 
 use self::history::{append_line, commit_line, why_missing};
@@ -174,7 +174,7 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
     let is_known_committed = committed_term(world, at) == Some(term) || running_nodes(world).any(has_committed);
     let is_committed = is_known_committed || world.config().is_committed_at_start(Position { term, index: at });
     if !is_committed {
-        return why_uncommitted(world, &members, at, term, &stores);
+        return why_uncommitted(world, at, term, &stores);
     }
 
     let voter_count = voters().count() as u64;
@@ -196,22 +196,18 @@ fn commit_verdict(world: &World, at: Index, term: Term) -> Text {
 }
 
 /// What keeps an entry from being committed. `stores` says whether a server has the entry on its disk.
-fn why_uncommitted(
-    world: &World,
-    members: &Configuration,
-    at: Index,
-    term: Term,
-    stores: &impl Fn(NodeId) -> bool,
-) -> Text {
+fn why_uncommitted(world: &World, at: Index, term: Term, stores: &impl Fn(NodeId) -> bool) -> Text {
     if world.is_sound()
         && let Some(rival) = committed_rival(world, at, term)
     {
         return logs::superseded(rival.index.0, rival.term.0);
     }
-    let tally = electorate(members, world.rules()).count(|id| stores(NodeId(id)));
     let Some(leader) = leader_node(world) else {
         return logs::no_leader();
     };
+    // The leader counts by its own configuration, even if other servers have a later one.
+    let members = leader.configuration();
+    let tally = electorate(members, world.rules()).count(|id| stores(NodeId(id)));
 
     if leader.log().term_at(at) != Some(term) {
         logs::leader_lacks(leader.id().0)

@@ -8,8 +8,8 @@ use playground_text::{Text, reasons};
 use raft_core::aliases::{
     NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, TimeoutNowReceived, TimeoutNowSent,
 };
-use raft_core::{Body, NodeId, Reason, Rule, Rules};
-use raft_sim::{Event, EventId, EventKind, Timeline};
+use raft_core::{Body, Message, NodeId, Reason, Rule, Rules};
+use raft_sim::{Event, EventId, EventKind, Timeline, kv};
 
 use super::decision::Decision;
 use super::flight::between_servers;
@@ -51,7 +51,7 @@ pub fn why(timeline: &Timeline, narrator: &Narrator, event: u64, server: u64) ->
         }
         // An acknowledgment does not always lead to another message.
         Reason::FollowerMatched { .. } if is_decision_itself => return None,
-        Reason::HeartbeatDue => (why_at_heartbeat(timeline, EventId(event)), Paper("5.2")),
+        Reason::HeartbeatDue => why_at_heartbeat(timeline, EventId(event)),
         // The reason is about the ignored message, not about this reply to it.
         Reason::Ignored { from, .. } if !is_decision_itself => {
             let (why, section) = explain_decision()?;
@@ -146,26 +146,32 @@ fn decision_before(timeline: &Timeline, decision: &Event) -> Option<Event> {
     timeline.event(preceding_event.reason?)
 }
 
-/// When a heartbeat is due, a follower that lags behind may get entries or a snapshot chunk instead.
-fn why_at_heartbeat(timeline: &Timeline, event: EventId) -> Text {
-    if let Some(sent) = timeline.event(event)
-        && let EventKind::Sent { to, .. } = sent.kind
-        && is_more_than_heartbeat(timeline, &sent)
-    {
-        return reasons::instead_of_heartbeat(to.0);
+/// When a heartbeat is due, a follower that lags behind may get entries or a snapshot chunk instead, and a successor
+/// is told again to start its election.
+fn why_at_heartbeat(timeline: &Timeline, event: EventId) -> (Text, Section) {
+    match timeline.event(event).and_then(|sent| message_of(timeline, &sent)) {
+        Some(message) if message.body == Body::TimeoutNow => (reasons::hands_over(message.to.0), Dissertation("3.10")),
+        Some(message) if !is_heartbeat(&message) => (reasons::instead_of_heartbeat(message.to.0), Paper("5.2")),
+        _ => (reasons::heartbeat_due(), Paper("5.2")),
     }
-    reasons::heartbeat_due()
 }
 
-/// Whether an event sends a server anything other than an empty AppendEntries.
+/// Whether an event sends a server anything other than a heartbeat.
 fn is_more_than_heartbeat(timeline: &Timeline, sent: &Event) -> bool {
+    message_of(timeline, sent).is_some_and(|message| !is_heartbeat(&message))
+}
+
+fn is_heartbeat(message: &Message<kv::Command>) -> bool {
+    matches!(&message.body, Body::AppendEntries(request) if request.entries.is_empty())
+}
+
+/// The message that an event sends to a server.
+fn message_of(timeline: &Timeline, sent: &Event) -> Option<Message<kv::Command>> {
+    let EventKind::Sent { message: id, .. } = sent.kind else {
+        return None;
+    };
     // Try the messages in flight first, because looking up one that has arrived takes a replay.
-    let in_flight = |id| timeline.world().in_flight().find(|packet| packet.id == id).cloned();
-    if let EventKind::Sent { message, .. } = sent.kind
-        && let Some(packet) = in_flight(message).or_else(|| timeline.message_sent(sent, message))
-        && let Some((_, message)) = between_servers(&packet)
-    {
-        return !matches!(&message.body, Body::AppendEntries(request) if request.entries.is_empty());
-    }
-    false
+    let in_flight = timeline.world().in_flight().find(|packet| packet.id == id).cloned();
+    let packet = in_flight.or_else(|| timeline.message_sent(sent, id))?;
+    between_servers(&packet).map(|(_, message)| message.clone())
 }

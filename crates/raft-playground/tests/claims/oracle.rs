@@ -218,7 +218,10 @@ impl Oracle {
         if !is_from_leader {
             return;
         }
-        let is_accepted = message.term == self.now.term(server) && self.now.known_leader(server) == Some(message.from);
+        // A report that tells a server of its removal is not contact with a leader.
+        let is_report = matches!(&message.body, Body::InstallSnapshot(chunk) if chunk.is_configuration_report());
+        let is_current = message.term == self.now.term(server) && self.now.known_leader(server) == Some(message.from);
+        let is_accepted = is_current && !is_report;
         if is_accepted {
             self.leader_heard_at.insert(server, at);
             self.heard_readings.remove(&server);

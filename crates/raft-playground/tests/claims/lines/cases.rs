@@ -21,6 +21,7 @@ pub(super) const RARE: &[&str] = &[
     "latency: 10 ms\nwithout: match-vote-term\nat 0 ms: time out S2\n+18 ms: time out S2\n+15 ms:",
     "at 0 ms: duplicate every entries from S1; write x=1 to S1\n+20 ms:",
     "at 0 ms: write x=1 to S1\nwhen x=1 is committed: crash S1\n+20 ms:",
+    "without: majority\nat 0 ms: partition S1, S2 | the rest; read x by c1 to S1\n+60 ms:",
     // A stalled disk still has the first of two entries that are overwritten in turn.
     "servers: 7\ntimeouts: manual\nclient timeout: 5 s\nformer leaders: stay silent\n\
      at 0 ms: partition S1, S2 | the rest; write x=1 by c1 to S1; time out S3\n\

@@ -80,8 +80,10 @@ fn start_here(seed: u64, jury: &mut Jury) {
     let random = &mut Random::new(seed);
     let mut audience = Audience::new(format!("Start here {seed}"), Session::opening(), jury);
     audience.session.show_first_steps(true);
+    audience.act(Action::Play);
     audience.watch(random.between(0, 30_000));
-    for _ in 0..INSTRUCTIONS {
+    // A press without a leader only plays on, so there are a few to spare.
+    for _ in 0..INSTRUCTIONS + 2 {
         if seed % 4 == 3 && random.between(0, 1) == 0 {
             audience.act(reader::random_action(random, &audience.session));
         } else {
@@ -96,7 +98,7 @@ fn start_here(seed: u64, jury: &mut Jury) {
 
 /// Start here has other conclusions if the network heals before both leaders have got a write.
 fn heal_early(jury: &mut Jury) {
-    for writes in [None, Some(Action::WriteNextTo { server: 1 })] {
+    for writes in [None, Some(Action::WriteNextTo { server: 1 }), Some(Action::WriteNext)] {
         let mut audience = Audience::new("an early heal".to_owned(), Session::opening_result(), jury);
         audience.session.show_first_steps(true);
         let split = [Action::Partition(Preset::LeaderInMinority)];
