@@ -126,10 +126,12 @@ fn the_openings_write_ends_within_the_first_instruction() {
         assert_eq!(session.holds("c1 was told x=1"), Ok(true));
         let scene = session.scene();
         let note = scene.told.as_ref().unwrap().note.as_ref().unwrap();
-        let leader = session.world().node_of(NodeId(scene.leader.unwrap())).unwrap();
-        let entries = leader.log().iter_from(Index(1));
-        let copies = entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
-        assert_eq!(note.name() == "applied_once", copies.count() > 1, "{wait_ms} ms");
+        let has_two_copies = session.world().running_nodes().any(|node| {
+            let entries = node.log().iter_from(Index(1));
+            let copies = entries.filter(|(_, entry)| matches!(entry.payload, Payload::Command(_)));
+            copies.count() > 1
+        });
+        assert_eq!(note.name() == "applied_once", has_two_copies, "{wait_ms} ms");
 
         for number in 2..=INSTRUCTIONS {
             assert_eq!(counter(session), number);

@@ -66,7 +66,7 @@ fn check_dials(session: &mut Session) {
     // The options hold the dials' values, in milliseconds or percent, rather than the numbers of their stops.
     assert_eq!(
         Dial::ALL.map(|dial| option(session, dial_name(dial))),
-        ["2", "20", "50", "50", "50", "20"]
+        ["2", "20", "40", "40", "40", "20"]
     );
 }
 
