@@ -4,7 +4,8 @@
 
 const TAKES_ALL_KEYS = "input, textarea, select, [contenteditable], dialog, :popover-open";
 const PRESS = /^(Enter| )$/;
-const SCROLL = /^(Arrow|Page|Home$|End$)/;
+// `keyboard.rs` decides who gets Page Up and Page Down.
+const SCROLL = /^(Arrow|Home$|End$)/;
 
 /** @param {HTMLElement} mount */
 export function keepKeysInside(mount) {

@@ -71,8 +71,6 @@ pub(super) fn command_for(key: &str, focus: Focus, by_tab: bool) -> Option<KeyCo
         // Let the browser turn the key press into a click.
         Focus::Button | Focus::Entry if is_space_press => None,
         Focus::Button | Focus::Entry | Focus::Slider if key == "Enter" => None,
-        // These keys scroll long text.
-        Focus::Slider if matches!(key, "PageUp" | "PageDown") => None,
         _ => global_command(key),
     }
 }

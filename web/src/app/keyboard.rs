@@ -31,17 +31,25 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
         return;
     };
 
+    let is_page_key = matches!(&*key, "PageUp" | "PageDown");
     // A presenter's remote has only these keys, so they must work wherever the focus is.
-    let is_remote =
-        matches!(&*key, "PageUp" | "PageDown") && dom::is_inside(&target, ".lecture:not(:has(> dialog[open]))");
+    let is_remote = is_page_key && dom::is_inside(&target, ".lecture:not(:has(> dialog[open]))");
     if !is_remote && dom::is_inside(&target, TAKES_ALL_KEYS) {
         return;
     }
 
-    let focus = if is_remote {
-        Focus::Playground
-    } else {
-        focus_of(&target)
+    let is_guest = scope.get_component().is_some_and(|app| app.is_guest());
+    let focus = match focus_of(&target) {
+        _ if is_remote => Focus::Playground,
+        Focus::Slider if is_page_key => {
+            let is_scrolled_out = dom::closest(event, ".scroller").is_some_and(|list| is_at_end(&list, &key));
+            if !(is_guest && is_scrolled_out) {
+                // The browser scrolls the list or moves the slider.
+                return event.stop_propagation();
+            }
+            Focus::Playground
+        }
+        focus => focus,
     };
     let Some(command) = command_for(&key, focus, by_tab) else {
         return;
@@ -56,11 +64,43 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
         return;
     }
 
+    if is_page_key && is_guest && !scope.get_component().is_some_and(|app| app.can_page(&key)) {
+        return;
+    }
+
     dom::consume(event);
     if event.repeat() && !command.repeats() {
         return;
     }
     run_command(command, &target, scope);
+}
+
+impl App {
+    /// Whether the playground is a guest in somebody's article or slides. It then takes a remote's key only while it
+    /// has a use for it. Otherwise a presenter could not get to the next slide.
+    fn is_guest(&self) -> bool {
+        !self.appearance.is_full_page && !self.appearance.is_lecture && self.panels.current_lesson().is_none()
+    }
+
+    /// Whether there is a line or a step for Page Up or Page Down to go to.
+    fn can_page(&self, key: &str) -> bool {
+        let session = self.session.borrow();
+        if key == "PageUp" {
+            session.can_read_back()
+        } else {
+            session.can_read_on()
+        }
+    }
+}
+
+/// Whether Page Up or Page Down has no more to scroll.
+fn is_at_end(list: &Element, key: &str) -> bool {
+    if key == "PageUp" {
+        list.scroll_top() <= 0
+    } else {
+        // These sizes are rounded.
+        list.scroll_top() + list.client_height() + 1 >= list.scroll_height()
+    }
 }
 
 fn run_command(command: KeyCommand, target: &Element, scope: &Scope<App>) {

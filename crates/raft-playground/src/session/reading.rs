@@ -157,6 +157,27 @@ impl Session {
         self.steppable_screening().is_some_and(|screening| !screening.is_over())
     }
 
+    /// Whether a remote's forward key leads to a line or a step, rather than to the next event.
+    pub fn can_read_on(&self) -> bool {
+        self.has_next_line()
+            || self
+                .example
+                .open()
+                .is_some_and(|open| open.has_next_stop(self.timeline()))
+    }
+
+    /// Whether a remote's back key leads to a line or a step.
+    pub fn can_read_back(&self) -> bool {
+        let passage = self.steppable_screening().map(|screening| &screening.passage);
+        let follows_caption = passage.is_some_and(|passage| passage.stop.is_some_and(|stop| stop > 0));
+        self.lines().is_some_and(|lines| lines.can_go_back())
+            || follows_caption
+            || self
+                .example
+                .open()
+                .is_some_and(|open| open.has_previous_stop(self.timeline()))
+    }
+
     pub(super) fn next_line(&mut self) {
         let is_playing = self.is_playing();
         let has_next_line = self.has_next_line();

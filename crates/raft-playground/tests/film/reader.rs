@@ -264,3 +264,32 @@ fn the_way_back_survives_a_reload() {
     reloaded.leave_example_for(&session.code());
     assert_eq!(press(&mut reloaded, Action::ReturnToExample), left);
 }
+
+#[test]
+fn a_remote_runs_out_of_lines_and_steps_in_both_directions() {
+    for has_reduced_motion in [false, true] {
+        let session = &mut at_stop("partition", 0);
+        session.set_reduced_motion(has_reduced_motion);
+        let steps = session.scene().example.as_ref().unwrap().stop_count();
+        for (action, can_read, last_step) in [
+            (Action::Forward, Session::can_read_on as fn(&Session) -> bool, steps),
+            (Action::Backward, Session::can_read_back, 1),
+        ] {
+            let mut visited = vec![place(session)];
+            while can_read(session) {
+                let reached = press(session, action.clone());
+                assert!(!visited.contains(&reached));
+                visited.push(reached);
+            }
+            assert_eq!(place(session).0, last_step);
+        }
+    }
+}
+
+#[test]
+fn a_changed_example_has_nothing_for_a_remote() {
+    let session = &mut at_stop("partition", 1);
+    session.update(Action::Toggle { server: 4 });
+    session.scene();
+    assert!(!session.can_read_on() && !session.can_read_back());
+}
