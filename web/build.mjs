@@ -19,6 +19,7 @@ import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
 
+import { STUB, packedName, stubNames } from "./cli/stubs.js";
 import { pictures } from "./experiments/pictures.mjs";
 import { readPublished } from "./experiments/published.mjs";
 import { renderGuide } from "./learn/implementation.mjs";
@@ -55,8 +56,9 @@ await addIframePage();
 await addTutorial();
 await addImplementationGuide();
 addServiceWorker();
-// Browsers fetch neither the CLI nor the previews, so they come after the service worker has listed its files.
+// Browsers fetch neither the CLI, the stubs nor the previews, so they come after the service worker has listed its files.
 await addCli();
+addStubs();
 addPreviews();
 
 /** Adds `raft-playground.js`, which defines the custom element, and everything that it loads. */
@@ -232,6 +234,10 @@ function addServiceWorker() {
   addFile("learn-worker.js", template.replace("<files>", [cache, ...saved].join(" ")));
 }
 
+function addStubs() {
+  for (const name of stubNames(Object.values(fileNames))) addFile(name, STUB);
+}
+
 function addPreviews() {
   const folder = join(webFolder, "previews");
   for (const name of readdirSync(folder)) addFile(name, readFileSync(join(folder, name)));
@@ -304,11 +310,11 @@ function builtModule({ entry, imported, referenced }) {
 
 /**
  * The path from which `built.js` imports a file. Another site's bundler follows these imports, so a WebAssembly file
- * is imported as `packed.NAME.js`, a script in which our npm package wraps it.
+ * is imported as `packed.NAME.js`, a script in which our npm package wraps it. Elsewhere, that script is a stub.
  * @param {string} name
  */
 function importPath(name) {
-  return name.endsWith(".wasm") ? `./packed.${fileNames[name]}.js` : `./${fileNames[name]}`;
+  return name.endsWith(".wasm") ? `./${packedName(fileNames[name])}` : `./${fileNames[name]}`;
 }
 
 /**

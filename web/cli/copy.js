@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { NAMES } from "../element/built.js";
 import { contentOf, packaged, replaceFile } from "./files.js";
 import { Refusal } from "./refusal.js";
+import { STUB, stubNames } from "./stubs.js";
 import { words } from "./words.js";
 
 // The name starts with a dot so that static site generators don't publish the manifest.
@@ -67,7 +68,10 @@ function readSiteFiles() {
       ? Buffer.from(content.toString().replace("<html ", "<html data-without-tutorial "))
       : content;
   };
-  return new Map([...Object.values(NAMES), "LICENSES.txt"].sort().map((name) => [name, read(name)]));
+  const names = [...Object.values(NAMES), "LICENSES.txt"].sort();
+  const files = new Map(names.map((name) => [name, read(name)]));
+  for (const name of stubNames(names)) files.set(name, Buffer.from(STUB));
+  return files;
 }
 
 /**
