@@ -139,6 +139,32 @@ test("only the author’s height limits a figure, also after a resize @firefox",
   await expect.poll(() => heightsOf(boxes)).toEqual(cases.map(([, before, after = before]) => after));
 });
 
+test("a figure follows its room when the window turns or its parent shrinks @firefox", async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 390 });
+  const rules = "p > img:only-child { max-height: 80vh } div > img { max-height: 100% }";
+  await openArticle(page, `<style>${rules}</style><p>${IMAGE}</p><div style="height: 500px">${IMAGE}</div>`);
+  const boxes = page.locator(".raft-figure");
+  await expect(boxes).toHaveCount(2);
+  await page.locator("body > div").evaluate((parent) => (parent.style.height = "200px"));
+  await expect.poll(() => heightsOf(boxes)).toEqual([312, 200]);
+
+  await page.setViewportSize({ width: 390, height: 800 });
+  await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  await expect.poll(async () => (await heightsOf(boxes))[0]).toBeGreaterThan(312);
+});
+
+test("a figure that is alone in a column keeps that column's width @firefox", async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 800 });
+  const rules = "p { flex: 1; min-width: 0 } p > img:only-child { max-height: 80vh; max-width: 100% }";
+  await openArticle(page, `<style>${rules}</style><div style="display: flex"><p>${IMAGE}</p><p>Text</p></div>`);
+  const spareWidth = () =>
+    page.locator(".raft-figure").evaluate((box) => box.parentElement.offsetWidth - box.offsetWidth);
+  for (const width of [900, 600]) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect.poll(spareWidth).toBe(0);
+  }
+});
+
 for (const style of ["overflow-anchor: auto", "overflow-anchor: none", "scroll-behavior: smooth"]) {
   test(`figures that grow keep an anchor and a restored position with ${style} @firefox`, async ({ page, watch }) => {
     // Leaving a page cancels its downloads.

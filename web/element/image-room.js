@@ -30,6 +30,30 @@ export function heightLimitOf(image) {
 }
 
 /**
+ * Measures a copy of an image that is alone in a copy of its parent, for rules such as `p > img:only-child`. The copies
+ * are never painted.
+ * @template T
+ * @param {HTMLImageElement} image
+ * @param {(copy: HTMLImageElement) => T} measure
+ */
+export function withLoneCopy(image, measure) {
+  const parent = /** @type {Element} */ (image.parentElement);
+  const copy = /** @type {HTMLImageElement} */ (image.cloneNode());
+  const parentCopy = /** @type {Element} */ (parent.cloneNode());
+  parentCopy.append(copy);
+  parent.before(parentCopy);
+  // The copy takes the parent's place, or the two would share a row.
+  const outOfFlow = { position: "absolute" };
+  const lift = parent.animate([outOfFlow, outOfFlow], { fill: "both" });
+  try {
+    return measure(copy);
+  } finally {
+    lift.cancel();
+    parentCopy.remove();
+  }
+}
+
+/**
  * The styles that put another box exactly where an image is.
  * @param {HTMLImageElement} image
  * @param {number} naturalWidth

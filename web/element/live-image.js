@@ -9,7 +9,7 @@
 
 import loadingTexts from "texts:loading";
 
-import { heightLimitOf, placementStyles } from "./image-room.js";
+import { heightLimitOf, placementStyles, withLoneCopy } from "./image-room.js";
 import rules from "./live-image.css";
 import { keepingPosition } from "./reading-position.js";
 import { wordsOf } from "./words.js";
@@ -32,8 +32,11 @@ export class LiveImage {
   /** @type {import("./image-file.js").Size} */
   #size = { width: 0, height: 0, narrowHeight: 0, isResponsive: false };
   #limit = { pixels: Infinity, isReached: false };
-  /** Whether the limit is measured again after a resize, because it may depend on the window's size. */
-  #tracksLimit = false;
+  /**
+   * Measures the image again after a resize. Undefined if its room is just its column, or if it cannot be measured.
+   * @type {(() => void) | undefined}
+   */
+  #takeRoomAgain;
   #isStrip = false;
   #isPlaced = false;
   #isRemoved = false;
@@ -126,34 +129,54 @@ export class LiveImage {
   #place() {
     const { image } = this;
     const box = this.#box;
-    this.#takeRoom(() => {
+    const wasAlone = image === this.holder && image.matches(":only-child") && image.parentElement !== document.body;
+    this.#takeRoom(image, () => {
       this.holder.before(box);
       adoptRules();
     });
     this.#isPlaced = true;
-    if (this.#limit.pixels < Infinity) {
-      // A rule such as `img:only-child` no longer applies beside the box, so its limit cannot be measured again.
-      box.classList.add("raft-measuring");
-      this.#tracksLimit = heightLimitOf(image).pixels === this.#limit.pixels;
-      box.classList.remove("raft-measuring");
+    if (this.#limit.pixels < Infinity || box.style.flex) {
+      this.#takeRoomAgain = this.#chooseMeasurement(wasAlone);
       addEventListener("resize", this.#requestFit);
+      if (box.parentElement) this.#resizeObserver.observe(box.parentElement);
     }
     for (const target of [box, this.#element, image]) this.#resizeObserver.observe(target);
     return this.#fit();
   }
 
   /**
-   * Measures the image, and gives the box its position and size.
-   * @param {() => void} swap Shows the box instead of the image.
+   * Finds a way to measure the image that gives the same limit as before the box was added.
+   * @param {boolean} wasAlone Whether a rule such as `img:only-child` can have applied, which it no longer does.
    */
-  #takeRoom(swap) {
+  #chooseMeasurement(wasAlone) {
     const { image } = this;
+    const { classList } = this.#box;
+    const hasSameLimit = (/** @type {HTMLImageElement} */ one) => heightLimitOf(one).pixels === this.#limit.pixels;
+    classList.add("raft-measuring");
+    const isMeasurable = hasSameLimit(image);
+    classList.remove("raft-measuring");
+    if (isMeasurable) {
+      return () => {
+        classList.add("raft-measuring");
+        this.#takeRoom(image, () => classList.remove("raft-measuring"));
+      };
+    }
+    if (!wasAlone || !withLoneCopy(image, hasSameLimit)) return undefined;
+    return () => withLoneCopy(image, (copy) => this.#takeRoom(copy));
+  }
+
+  /**
+   * Measures the image, and gives the box its position and size.
+   * @param {HTMLImageElement} image
+   * @param {() => void} [swap] Shows the box instead of the image.
+   */
+  #takeRoom(image, swap) {
     const box = this.#box;
     const { offsetWidth, offsetHeight } = image;
     this.#limit = heightLimitOf(image);
     // The page must not get shorter even for a moment, or it could lose its scroll position.
     Object.assign(box.style, placementStyles(image, this.#size.width), { height: `${offsetHeight}px` });
-    swap();
+    swap?.();
     // The page sizes images in a way that other boxes don't share, as by their height or in a flex row.
     if (Math.abs(box.offsetWidth - offsetWidth) > 1) {
       Object.assign(box.style, { width: `${offsetWidth}px`, maxWidth: "none", flex: "none" });
@@ -167,10 +190,7 @@ export class LiveImage {
     box.hidden = !this.image.offsetWidth;
     if (!box.offsetWidth) return;
     keepingPosition(box, () => {
-      if (this.#tracksLimit) {
-        box.classList.add("raft-measuring");
-        this.#takeRoom(() => box.classList.remove("raft-measuring"));
-      }
+      this.#takeRoomAgain?.();
       return this.#fit();
     });
   }
