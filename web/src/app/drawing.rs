@@ -14,7 +14,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use playground_text::Locale;
-use raft_playground::model::{Scene, ServerView};
+use raft_playground::model::{PartSet, Scene, ServerView};
 use raft_playground::picture::{Clock, Picture};
 use raft_playground::view::{DrawReason, DrawScheduler};
 use web_sys::Element;
@@ -183,6 +183,8 @@ impl App {
             .watch(self.appearance.watched_layers(&scene), self.ui.locale);
         // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
+        let is_figure = self.appearance.show != PartSet::ALL && self.appearance.fits_figure(&self.panels, &scene);
+        self.session.get_mut().set_figure(is_figure);
         let has_toggled_guide = self.player().show_first_steps(tab == Tab::Start);
         let shows_sequence = self.appearance.shows_sequence(tab);
         let has_toggled_sequence = self.player().show_sequence(shows_sequence);

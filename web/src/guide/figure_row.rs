@@ -4,11 +4,11 @@
 //!
 //! A host page can hide the prompt and its buttons with `::part(invitation)`, and size the row with `::part(controls)`.
 
-use playground_text::{Text, cluster, controls, examples as words, rules};
+use playground_text::{Text, cluster, controls, examples as words, properties, rules};
 use raft_playground::model::example::OpenExample;
 use raft_playground::model::rules::rule_texts;
 use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::model::{Lines, Scene};
+use raft_playground::model::{Lines, Scene, Selection};
 use raft_playground::session::{Action, Rule};
 use yew::prelude::*;
 
@@ -27,6 +27,8 @@ const FULL_PAGE_ICON: &str = "M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6";
 pub(crate) struct Props {
     pub(crate) prompt: Prompt,
     pub(crate) rules_off: Vec<Rule>,
+    /// The name of a violated guarantee, unless the figure has another way to its details.
+    pub(crate) violated: Option<Text>,
     pub(crate) controls: Controls,
     /// The lines through which the controls step.
     pub(crate) lines: Option<Lines>,
@@ -95,7 +97,7 @@ pub(crate) fn view(props: &Props) -> Html {
         <div class="figure-row" part={if has_controls { "controls" } else { "invitation" }}>
             <div class="lead">
                 { props.picture.map(|picture| picture_switch::view(picture, ui)) }
-                { rules_off(props) }
+                { violation_button(props).or_else(|| rules_off(props)) }
                 <div class="prompt" part="invitation">{ prompt(props) }</div>
                 if props.needs_heal {
                     <button class="lone-heal" part="invitation" onclick={HEAL.on_click(ui)}>
@@ -123,6 +125,19 @@ pub(crate) fn view(props: &Props) -> Html {
             { line_bar::view(props.lines.as_ref(), ui) }
         </div>
     }
+}
+
+/// Opens the panel of guarantees, which a figure shows only on request. It goes on saying that rules are off, so that
+/// nobody blames Raft.
+fn violation_button(props: &Props) -> Option<Html> {
+    let ui = &props.ui;
+    let title = properties::is_violated(props.violated.clone()?).text(ui.locale);
+    let label = match props.rules_off.len() {
+        0 => properties::violated(),
+        off => rules::off_in_short(off as u64),
+    };
+    let onclick = ui.click(Action::Select(Selection::Guarantees));
+    Some(html! { <button class="rules-off" {title} {onclick}>{ "✗ " }{ label.text(ui.locale) }</button> })
 }
 
 /// Says that the cluster is not running Raft, and which rules it lacks. The verdict on a guess needs the room.

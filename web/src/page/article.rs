@@ -68,6 +68,7 @@ fn invitation(page: &Page) -> Option<Part> {
     }
     let props = figure_row::Props {
         rules_off: page.scene.cluster.off.clone(),
+        violated: None,
         prompt: Prompt::invitation(scene),
         controls: Controls::None,
         lines: None,

@@ -133,7 +133,17 @@ fn control_row(page: &Page) -> Option<Part> {
     let controls = controls(page);
     let prompt = prompt(page);
     let rules_off = page.scene.cluster.off.clone();
-    if prompt == Prompt::Nothing && controls == Controls::None && rules_off.is_empty() {
+    let violated = match controls {
+        // The example's captions explain its violation.
+        Controls::Stops { .. } => None,
+        _ if page.appearance.show.has(PartSet::GUARANTEES) => None,
+        _ => page
+            .scene
+            .properties
+            .iter()
+            .find(|property| property.violation.is_some()),
+    };
+    if prompt == Prompt::Nothing && controls == Controls::None && rules_off.is_empty() && violated.is_none() {
         return None;
     }
 
@@ -143,6 +153,7 @@ fn control_row(page: &Page) -> Option<Part> {
     let props = figure_row::Props {
         prompt,
         rules_off,
+        violated: violated.map(|property| property.name.clone()),
         lines: match controls {
             Controls::Stops { .. } | Controls::Goal { .. } => page.scene.lines.clone(),
             Controls::None | Controls::Cluster { .. } => None,

@@ -145,15 +145,8 @@ impl Page<'_> {
         }
     }
 
-    /// Whether the embed fits the figure layout. Tasks, lessons, traces, the rules and the list of events all need a
-    /// panel beside the ring, which only the article layout has.
     fn fits_figure(&self) -> bool {
-        let show = self.appearance.show;
-        let needs_panel = match &self.scene.example {
-            Some(open) => open.kind != ExampleKind::Plain,
-            None => show.has(PartSet::GUIDE) || self.scene.trace.is_some(),
-        };
-        !needs_panel && !show.has(PartSet::RULES) && self.panels.current_lesson().is_none()
+        self.appearance.fits_figure(self.panels, self.scene)
     }
 
     /// Whether the log table has no ring beside it.

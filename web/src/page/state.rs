@@ -221,6 +221,16 @@ impl Appearance {
         self.is_full_page && self.show == PartSet::ALL && !self.is_readonly && !self.is_lecture
     }
 
+    /// Whether an embed fits the figure layout. Tasks, lessons, traces, the rules and the list of events all need a
+    /// panel beside the ring, which only the article layout has.
+    pub(crate) fn fits_figure(&self, panels: &Panels, scene: &Scene) -> bool {
+        let needs_panel = match &scene.example {
+            Some(open) => open.kind != ExampleKind::Plain,
+            None => self.show.has(PartSet::GUIDE) || scene.trace.is_some(),
+        };
+        !needs_panel && !self.show.has(PartSet::RULES) && panels.current_lesson().is_none()
+    }
+
     pub(crate) fn is_dark(&self) -> bool {
         match self.theme {
             Theme::Auto => dom::matches_media("(prefers-color-scheme: dark)"),

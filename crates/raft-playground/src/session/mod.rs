@@ -114,6 +114,7 @@ pub struct Session {
     /// Whether the sequence diagram is visible. It is not computed while it is hidden.
     shows_sequence: bool,
     shows_first_steps: bool,
+    is_figure: bool,
     /// What the reader can see. Nothing else takes time or is narrated.
     watched_layers: Layers,
     /// The language of the lines, which decides how long they take to read.
@@ -177,6 +178,7 @@ impl Session {
             feedback: Feedback::None,
             shows_sequence: false,
             shows_first_steps: false,
+            is_figure: false,
             watched_layers: Layers::DEFAULT,
             locale: Locale::default(),
         }

@@ -179,12 +179,19 @@ impl Session {
         screening.subtitle().filter(|_| screening.has_begun() && is_told)
     }
 
+    /// A figure has no room for panels that the reader has not asked for.
+    pub fn set_figure(&mut self, is_figure: bool) {
+        self.is_figure = is_figure;
+    }
+
     /// Whether a violated guarantee pauses playback. It does not while an example runs to its next caption or the
     /// embedding page waits for a goal, because those explain the violation themselves.
     pub(super) fn on_violation(&self) -> OnViolation {
         let is_running = self.run_target().is_some() || self.running_film().is_some();
         if is_running || self.place.stop_condition.is_waiting() {
             OnViolation::Continue
+        } else if self.is_figure {
+            OnViolation::Pause
         } else {
             OnViolation::Stop
         }

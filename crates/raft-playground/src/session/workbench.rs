@@ -58,6 +58,8 @@ pub(crate) struct Workbench {
 pub(crate) enum OnViolation {
     /// Playback stops, and the details show the guarantees.
     Stop,
+    /// Playback stops, and the caption tells of it.
+    Pause,
     Continue,
 }
 
@@ -153,8 +155,8 @@ impl Workbench {
     /// Simulates one step. Returns whether a violation stops playback there.
     pub(crate) fn step(&mut self, on_violation: OnViolation) -> bool {
         self.playhead.step();
-        let stops = on_violation == OnViolation::Stop && self.playhead.is_at_violation();
-        if stops {
+        let stops = on_violation != OnViolation::Continue && self.playhead.is_at_violation();
+        if stops && on_violation == OnViolation::Stop {
             self.select(Selection::Guarantees);
         }
         stops
