@@ -200,6 +200,8 @@ pub struct Outline {
     pub awaited_steps: Vec<u64>,
     /// What the last `when` before the caption has waited for.
     pub awaited: Awaited,
+    /// Whether the caption is at the very moment of that `when`.
+    pub is_at_awaited: bool,
     /// Whether a write gets a line for each stage, even if it is not the first one.
     pub explains_write: bool,
     /// Whether restarts only set the stage, so that their lines need not say which entries the crash has cost.

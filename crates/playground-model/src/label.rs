@@ -5,6 +5,7 @@ use std::rc::Rc;
 use playground_text::{Arg, Text, messages, picture, story, trace};
 use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload, ReadMode};
 use raft_sim::{Command, Operation, kv};
+use unicode_segmentation::UnicodeSegmentation;
 
 pub const NO_OP_LABEL: &str = "—";
 
@@ -66,7 +67,7 @@ pub fn operation(operation: &Operation) -> Rc<str> {
 pub fn brief(label: &str) -> Rc<str> {
     /// Counting bytes allows fewer Chinese characters, which are wider.
     const BYTES_MAX: usize = 24;
-    match label.char_indices().find(|&(offset, _)| offset >= BYTES_MAX) {
+    match label.grapheme_indices(true).find(|&(offset, _)| offset >= BYTES_MAX) {
         Some((end, _)) => format!("{}…", &label[..end]).into(),
         None => label.into(),
     }

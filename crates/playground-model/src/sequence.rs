@@ -36,6 +36,8 @@ pub struct Sequence {
     pub break_step: Option<u64>,
     /// The step at the cursor.
     pub step: u64,
+    /// Whether to leave out what the servers have sent, but nobody has received by the cursor.
+    pub ends_at_cursor: bool,
     /// If the reader has changed the open example's history, the last step that both histories share.
     pub left_after: Option<u64>,
     /// When the latest rounds of routine messages were sent. Each stamp's counters include its own round.

@@ -9,6 +9,7 @@
 
 use playground_model::{EntryState, EntryView, Layer, MemberChange, NO_OP_LABEL};
 use playground_text::{Lang, controls, picture as words, ring};
+use unicode_segmentation::UnicodeSegmentation;
 
 use super::Picture;
 use super::shape::{self, Dash, Pen, Shape};
@@ -206,8 +207,8 @@ fn chip_size_min(detail: Detail, line_count: usize) -> (f64, f64) {
 /// unless it is short.
 fn split_in_two(label: &str) -> impl Iterator<Item = &str> {
     const UNBROKEN_LETTERS_MAX: usize = 3;
-    let letters = label.chars().count();
-    let middle = match label.char_indices().nth(letters / 2) {
+    let letters = label.graphemes(true).count();
+    let middle = match label.grapheme_indices(true).nth(letters / 2) {
         Some((at, _)) if letters > UNBROKEN_LETTERS_MAX => at,
         _ => label.len(),
     };

@@ -104,23 +104,24 @@ impl Picture {
         walls.chain(bars).collect()
     }
 
-    /// The band behind a zone's servers.
+    /// The band behind a zone's servers. It goes through the middle of the ring to reach those that sit apart.
     pub fn zone_band(&self, zone: &ZoneView) -> Shape {
-        // Repeat the first server, because a path is only drawn if it has a segment, even one of zero length.
-        let servers = std::iter::once(zone.first).chain(zone.first..=zone.last);
-        let mut band = shape::polyline(servers.map(|server| self.ring.center(server)));
-        // A server that has joined later has its seat elsewhere.
-        band.extend(
-            zone.newcomers
-                .iter()
-                .map(|&server| shape::polyline([self.ring.center(server); 2])),
-        );
+        let groups = neighbor_groups(zone, self.ring.seats.len() as u64);
+        let center = |&server: &u64| self.ring.center(server);
+        let mut band = String::new();
+        for group in &groups {
+            // Repeat the first server, because a path is only drawn if it has a segment, even one of zero length.
+            band += &shape::polyline(group[..1].iter().chain(group).map(center));
+            if groups.len() > 1 {
+                band += &shape::polyline([center(&group[0]), self.ring.hub()]);
+            }
+        }
         let color = if zone.is_down { BAD } else { MUTED };
         let thickness = 2.0 * self.ring.reach + 4.0;
         Shape::stroked(band, Pen::new(color, thickness)).faded(0.13)
     }
 
-    /// The name of the zone with index `nth`, which is repeated beside each server that has joined it.
+    /// The name of the zone with index `nth`. It is repeated beside each group that sits apart from the first.
     pub fn zone_name(&self, nth: usize, zone: &ZoneView) -> Vec<Shape> {
         let Some((place, name)) = self.ring.zone_names.get(nth) else {
             return Vec::new();
@@ -129,8 +130,8 @@ impl Picture {
         let color = if zone.is_down { BAD } else { INK };
         let distance_max = self.ring.reach + place.width;
         let mut places = vec![*place];
-        for &server in &zone.newcomers {
-            let near = self.ring.center(server);
+        for group in &neighbor_groups(zone, self.ring.seats.len() as u64)[1..] {
+            let near = self.ring.center(group[0]);
             places.extend(self.ring.free_spot(near, place.width, place.height, distance_max));
         }
 
@@ -144,6 +145,19 @@ impl Picture {
     pub(super) fn link_direction(&self, from: u64, to: u64) -> Point {
         self.ring.center(from).direction(self.ring.center(to))
     }
+}
+
+/// A zone's servers, in groups of neighbors around the ring. The first group has the zone's original servers.
+fn neighbor_groups(zone: &ZoneView, seats: u64) -> Vec<Vec<u64>> {
+    let mut servers: Vec<u64> = (zone.first..=zone.last).chain(zone.newcomers.iter().copied()).collect();
+    servers.sort_unstable();
+    let mut groups: Vec<Vec<u64>> = servers.chunk_by(|one, next| one + 1 == *next).map(Vec::from).collect();
+    // The last seat is next to the first.
+    if groups.len() > 1 && servers.starts_with(&[1]) && servers.ends_with(&[seats]) {
+        let last = groups.pop().unwrap_or_default();
+        groups[0].splice(..0, last);
+    }
+    groups
 }
 
 /// A wall with a row of bricks: a thick line, and the joints across it in the background's color.
@@ -184,4 +198,27 @@ pub(super) fn barrier_shapes(at: Point, direction: Point, is_one_way: bool, radi
 fn bar_path(at: Point, direction: Point, radius: f64) -> String {
     let half = direction.right() * (radius * BAR_HALF_LENGTH);
     shape::polyline([at - half, at + half])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn neighbors_are_grouped_around_the_ring() {
+        let groups = |newcomers: &[u64]| {
+            let zone = ZoneView {
+                name: "A".into(),
+                first: 1,
+                last: 2,
+                newcomers: newcomers.into(),
+                is_down: false,
+                is_cut_off: false,
+            };
+            neighbor_groups(&zone, 7)
+        };
+        assert_eq!(groups(&[3]), [[1, 2, 3]]);
+        assert_eq!(groups(&[7, 6]), [[6, 7, 1, 2]]);
+        assert_eq!(groups(&[5, 6]), [[1, 2], [5, 6]]);
+    }
 }

@@ -17,6 +17,8 @@ crate::texts! {
     numbered_client(client) = "client C{client}", "客户端 C{client}";
 
     with_space(one: Text, next: Text) = "{one} {next}", "{one} {next}";
+    with_name(one: Text, next: Text) = "{one} {next}", "{one}、{next}";
+    with_value(name: Text, value: Text) = "{name} {value}", "{name}：{value}";
     with_comma(one: Text, next: Text) = "{one}, {next}", "{one}，{next}";
     with_colon(one: Text, next: Text) = "{one}: {next}", "{one}：{next}";
     with_semicolon(one: Text, next: Text) = "{one}; {next}", "{one}；{next}";

@@ -53,21 +53,39 @@ pub fn fill(template: &str, args: &[Arg], locale: Locale, out: &mut String) {
     while let Some((before, after_brace)) = rest.split_once('{')
         && let Some((placeholder, after)) = after_brace.split_once('}')
     {
-        append(before, lang, out);
+        append_literal(before, lang, out);
         rest = after;
         let (digits, form) = placeholder.split_at(placeholder.find([':', '|']).unwrap_or(placeholder.len()));
         if let Some(arg) = digits.parse().ok().and_then(|index: usize| args.get(index)) {
             write(arg, form, locale, out);
         }
     }
-    append(rest, lang, out);
+    append_literal(rest, lang, out);
+}
+
+fn is_chinese(letter: char) -> bool {
+    ('\u{4e00}'..='\u{9fff}').contains(&letter)
+}
+
+/// A Chinese template has spaces around an argument that is usually Latin, such as a server's name. They go if the
+/// argument is Chinese too. This drops the space after an argument, and [`append`] the one before it.
+fn append_literal(text: &str, lang: Lang, out: &mut String) {
+    match text.strip_prefix(' ') {
+        Some(rest) if lang == Lang::Zh && out.ends_with(is_chinese) && rest.starts_with(is_chinese) => {
+            out.push_str(rest);
+        }
+        _ => append(text, lang, out),
+    }
 }
 
 /// Inserts a space between Chinese and Latin letters or digits. The template cannot contain the space, because it
 /// depends on the argument: `追加 x=3`, but `追加空条目`.
 fn append(text: &str, lang: Lang, out: &mut String) {
     let is_latin = |letter: char| letter.is_ascii_alphanumeric();
-    let is_chinese = |letter: char| ('\u{4e00}'..='\u{9fff}').contains(&letter);
+    let ends_with_space = out.strip_suffix(' ').is_some_and(|rest| rest.ends_with(is_chinese));
+    if lang == Lang::Zh && ends_with_space && text.starts_with(is_chinese) {
+        out.pop();
+    }
     if lang == Lang::Zh
         && let (Some(before), Some(after)) = (out.chars().next_back(), text.chars().next())
         && (is_chinese(before) && is_latin(after) || is_latin(before) && is_chinese(after))
@@ -186,6 +204,15 @@ mod tests {
         ] {
             let mut text = String::new();
             fill("追加{0}后", &[arg.into()], Lang::Zh.into(), &mut text);
+            assert_eq!(text, expected);
+        }
+    }
+
+    #[test]
+    fn chinese_has_no_space_between_chinese_words() {
+        for (arg, expected) in [("S3", "已有 S3 重启"), ("节点 三", "已有节点 三重启")] {
+            let mut text = String::new();
+            fill("已有 {0} 重启", &[arg.into()], Lang::Zh.into(), &mut text);
             assert_eq!(text, expected);
         }
     }

@@ -157,6 +157,7 @@ fn add_outlines(scenario: &Scenario, play: &Play, stops: &mut [Stop], lang: Lang
         };
         stop.outline.awaited_steps.push(moment.step);
         if stop.step == moment.step {
+            stop.outline.is_at_awaited = stop.us == moment.at.0;
             stop.outline.awaited = conditions.last().map(awaited_by).unwrap_or_default();
         }
     }

@@ -7,6 +7,8 @@
 //! ([`Font::shortened`]) or its middle ([`Font::abridged`]), give way to a shorter wording ([`Font::fitting`]), get a
 //! smaller font ([`Font::shrunk_for`]) or take more lines ([`Font::wrapped`]).
 
+use unicode_segmentation::UnicodeSegmentation;
+
 /// If none of the first four fonts is installed, the picture squeezes the fallback font to the same widths. DejaVu Sans
 /// is named for resvg, which takes `sans-serif` to mean Arial, and draws no text without a font.
 pub const FONT_FAMILY: &str = "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', \
@@ -125,13 +127,13 @@ impl Font {
         }
         let mut width = self.width("…");
         let mut short = String::new();
-        for letter in text.chars() {
-            width += self.width(letter.encode_utf8(&mut [0; 4]));
+        for letter in text.graphemes(true) {
+            width += self.width(letter);
             let fits = width <= width_max;
             if !fits {
                 break;
             }
-            short.push(letter);
+            short.push_str(letter);
         }
         short + "…"
     }
@@ -157,7 +159,7 @@ impl Font {
     /// The byte offset of the end that an abridged text keeps: two letters, one or none, whichever fits the width.
     fn suffix_offset(self, text: &str, width_max: f64) -> usize {
         for letter_count in [2, 1] {
-            if let Some((offset, _)) = text.char_indices().nth_back(letter_count - 1)
+            if let Some((offset, _)) = text.grapheme_indices(true).nth_back(letter_count - 1)
                 && self.width(&text[offset..]) <= width_max
             {
                 return offset;
@@ -225,24 +227,36 @@ pub fn break_lines(
     width_max: f64,
     measure: fn(Font, &str) -> f64,
 ) -> Vec<Vec<(char, Font)>> {
+    let letters: Vec<(char, Font)> = letters.collect();
+    let text: String = letters.iter().map(|(letter, _)| letter).collect();
     let width = |&(letter, font): &(char, Font)| measure(font, letter.encode_utf8(&mut [0; 4]));
     let mut lines = Vec::new();
     let mut line: Vec<(char, Font)> = Vec::new();
-    for (letter, font) in letters {
+    // Where the line's characters begin. One character, such as a joined emoji, can consist of several letters.
+    let mut starts: Vec<usize> = Vec::new();
+    let mut rest = &letters[..];
+    for character in text.graphemes(true) {
+        let (character, after) = rest.split_at(character.chars().count());
+        rest = after;
+        let (letter, font) = character[0];
         if letter.is_whitespace() && letter != NO_BREAK_SPACE {
             // A run of whitespace becomes one space, and none at the start of a line.
             if line.last().is_some_and(|&(last, _)| last != ' ') {
+                starts.push(line.len());
                 line.push((' ', font));
             }
             continue;
         }
-        line.push((letter, font));
-        if line.len() > 1 && line.iter().map(width).sum::<f64>() > width_max {
+        let start = line.len();
+        starts.push(start);
+        line.extend(character);
+        if start > 0 && line.iter().map(width).sum::<f64>() > width_max {
             // The line has overflowed. Whatever follows its last possible break begins the next line.
-            let last_break = (1..line.len()).rfind(|&at| can_break(line[at - 1].0, line[at].0));
-            // Without a break, only the letter that overflowed moves down.
-            let end = last_break.unwrap_or(line.len() - 1);
+            let last_break = starts[1..].iter().rfind(|&&at| can_break(line[at - 1].0, line[at].0));
+            // Without a break, only the character that overflowed moves down.
+            let end = last_break.copied().unwrap_or(start);
             lines.push(line.drain(..end).collect());
+            starts = starts.iter().filter_map(|at| at.checked_sub(end)).collect();
         }
     }
     if !line.is_empty() {
@@ -282,6 +296,14 @@ mod tests {
         );
         assert_eq!(font.wrapped("0123456789", 25.0), ["0123", "4567", "89"]);
         assert!(font.wrapped(" ", 25.0).is_empty());
+    }
+
+    #[test]
+    fn nothing_breaks_inside_a_character() {
+        let font = Font::regular(10.0);
+        let family = "👨\u{200d}👩\u{200d}👧";
+        assert_eq!(font.wrapped(&format!("x={family}🎉"), 25.0), ["x=", family, "🎉"]);
+        assert_eq!(font.shortened(&format!("x={family}🎉"), 45.0), "x=…");
     }
 
     #[test]

@@ -3,6 +3,8 @@
 
 use std::borrow::Cow;
 
+use unicode_segmentation::UnicodeSegmentation;
+
 /// An upper bound for the width of a text in em, in bold type of a common sans-serif font.
 pub fn ems(text: &str) -> f64 {
     text.chars().map(letter_ems).sum()
@@ -14,11 +16,11 @@ pub fn shortened(text: &str, ems_max: f64) -> Cow<'_, str> {
         return text.into();
     }
     let mut width = letter_ems('…');
-    let fits = |letter: &char| {
-        width += letter_ems(*letter);
+    let fits = |letter: &&str| {
+        width += ems(letter);
         width <= ems_max
     };
-    let mut short: String = text.chars().take_while(fits).collect();
+    let mut short: String = text.graphemes(true).take_while(fits).collect();
     short.push('…');
     short.into()
 }

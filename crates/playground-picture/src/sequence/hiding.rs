@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use playground_model::sequence::{Badge, Change, Fate, Item, Message};
-use playground_model::{Actor, Layer, MessageKind};
+use playground_model::{Actor, Layer, MessageKind, Role};
 use playground_text::{Text, sequence as words};
 
 use super::Subject;
@@ -30,7 +30,8 @@ pub(super) fn keep_drawn(
     hidden: &mut BTreeSet<Hidden>,
 ) {
     messages.retain(|message| lifelines.contains(&message.from) && lifelines.contains(&message.to));
-    if !messages.iter().any(|message| is_news(message, subject)) {
+    let is_after_end = messages.iter().all(|message| arrives_after_end(message, subject));
+    if is_after_end || !messages.iter().any(|message| is_news(message, subject)) {
         messages.clear();
     }
     messages.retain(|message| {
@@ -38,6 +39,12 @@ pub(super) fn keep_drawn(
         hidden.extend(reason);
         reason.is_none()
     });
+}
+
+/// A message that a script has delayed is part of the story, so it stays.
+fn arrives_after_end(message: &Message, Subject { sequence, .. }: &Subject) -> bool {
+    let is_in_flight = message.end.is_none_or(|(end, _)| end.step > sequence.step);
+    sequence.ends_at_cursor && is_in_flight && link_of(message).is_some() && !message.is_delayed
 }
 
 /// The recorder knows what is routine. It is no news either that a server says the same thing twice at once, or that a
@@ -56,8 +63,48 @@ fn is_news(message: &Message, subject: &Subject) -> bool {
     if is_twin || is_leftover {
         effects(message, subject).next().is_some()
     } else {
-        message.is_news_at(subject.sequence.step)
+        message.is_news_at(subject.sequence.step) && !crosses_change_of_leader(message, subject)
     }
+}
+
+/// Whether this is a heartbeat, or the rejection of one, whose sender has stepped down for another reason before the
+/// exchange was over. Such an exchange changes nothing, so it is drawn only if a script has singled it out.
+fn crosses_change_of_leader(message: &Message, subject: &Subject) -> bool {
+    let messages = || subject.sequence.messages();
+    let is_rejection = |other: &&Message| other.content.kind == MessageKind::Rejected;
+    let heartbeat = match message.content.kind {
+        MessageKind::Heartbeat => Some(message),
+        MessageKind::Rejected => messages().find(|other| message.request == Some(other.sent.nth)),
+        _ => None,
+    };
+    let Some(heartbeat) = heartbeat.filter(|request| request.content.kind == MessageKind::Heartbeat) else {
+        return false;
+    };
+    let mut rejections = messages().filter(is_rejection);
+    let Some(rejection) = rejections.find(|reply| reply.request == Some(heartbeat.sent.nth)) else {
+        return false;
+    };
+    let stepped_down_at = subject.sequence.items.iter().find_map(|item| match item {
+        Item::Change(change) if change.actor == heartbeat.from && change.at > heartbeat.sent => change
+            .standing
+            .map(|standing| (standing.role == Role::Follower).then_some(change.at.step)),
+        _ => None,
+    });
+    let Some(step) = stepped_down_at.flatten() else {
+        return false;
+    };
+
+    let end_step = |message: &Message| message.end.map(|(end, _)| end.step);
+    let is_cause = |reply: &Message| reply.to == heartbeat.from && end_step(reply) == Some(step);
+    let is_singled_out = |message: &Message| {
+        let steps = [Some(message.sent.step), end_step(message)];
+        message.is_delayed || subject.stops().iter().any(|(_, stop)| steps.contains(&Some(stop.step)))
+    };
+    end_step(rejection).is_none_or(|end| end > step)
+        && rejection.content.term > heartbeat.content.term
+        && !messages().filter(is_rejection).any(is_cause)
+        && !is_singled_out(heartbeat)
+        && !is_singled_out(rejection)
 }
 
 fn reason_to_hide(message: &Message, subject: &Subject) -> Option<Hidden> {

@@ -240,7 +240,7 @@ fn vote_cell(state: &ServerState) -> Cell {
 
 /// The voters according to the server's own log. In joint consensus, the old and the new voters each get a line.
 fn voters_cell(state: &ServerState) -> Cell {
-    let list = |group: &Vec<u64>| group.iter().copied().map(story::server).reduce(words::with_space);
+    let list = |group: &Vec<u64>| group.iter().copied().map(story::server).reduce(words::with_name);
     let groups: Vec<Text> = state.voters.iter().filter_map(list).collect();
     match &groups[..] {
         [only] => Cell::plain(only.clone()),

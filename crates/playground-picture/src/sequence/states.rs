@@ -293,7 +293,7 @@ impl Canvas<'_> {
     fn spoken_column(&self, actor: Actor, rows: &[StateRow]) -> Option<Text> {
         let cells = rows.iter().filter_map(|row| spoken_cell(row, actor));
         let cells = cells.reduce(words::with_comma)?;
-        Some(words::with_space(self.lifeline_name(actor), cells))
+        Some(words::with_value(self.lifeline_name(actor), cells))
     }
 }
 
@@ -309,7 +309,7 @@ fn spoken_cell(row: &StateRow, actor: Actor) -> Option<Text> {
         _ => longest,
     };
     Some(match row.headings.first() {
-        Some(heading) => words::with_space(heading.clone(), text),
+        Some(heading) => words::with_value(heading.clone(), text),
         None => text,
     })
 }

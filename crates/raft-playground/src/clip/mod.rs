@@ -26,7 +26,7 @@ pub use reel::{Reel, SECONDS_MAX};
 
 use playground_model::example::{Example, OpenExample, Stop};
 use playground_model::prose::{self, Span};
-use playground_model::{Highlight, Layers, Scene};
+use playground_model::{Highlight, Layers, PartSet, Scene};
 use playground_picture::palette::Theme;
 use playground_picture::svg::{Colors, Element};
 use playground_picture::{Arrangement, Caption, Still, sheet};
@@ -204,6 +204,11 @@ impl Clip {
 
     pub fn default_range(&self) -> Range {
         self.default_range.clone()
+    }
+
+    /// The parts that the open example asks for, whatever the reader has chosen to look at.
+    pub fn parts_of_example(&self) -> Option<PartSet> {
+        self.shown_scene.presentation().show
     }
 
     /// The default range with one or both ends overridden. If the given end passes the other one, the other one moves

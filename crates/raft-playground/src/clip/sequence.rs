@@ -8,7 +8,7 @@
 //! The clip refers to the example in two ways. `self.shown_scene.example` is set whenever an example is open.
 //! `self.example` is set only while the history is still the example's own, and not one that the reader has changed.
 
-use playground_model::example::{Example, OpenExample, Stop};
+use playground_model::example::{Awaited, Example, OpenExample, Stop};
 use playground_model::sequence::{Plot, Sequence};
 use playground_model::sequence_options::{PictureKind, StopLook};
 use playground_model::{Layer, prose};
@@ -26,6 +26,9 @@ const LANDING_US: u64 = 25_000;
 
 /// How many of an example's last stops are measured to find its height. Each one costs a replay.
 const MEASURED_STOPS_MAX: usize = 12;
+
+/// About this many items fit on a slide.
+const SLIDE_ITEMS: usize = 14;
 
 /// The value of [`Excerpt::stops_reached`] that includes every stop within the diagram's time span.
 const NO_STOP_LIMIT: usize = usize::MAX;
@@ -114,6 +117,18 @@ impl Clip {
         self.draw_sequence(&excerpt, look)
     }
 
+    /// Like [`Clip::sequence_so_far`], but a history without an example has only its last rows, to suit a slide.
+    pub fn sequence_for_slide(&mut self, look: &Look) -> Element {
+        let items = self.shown_scene.sequence.as_ref().map_or(&[][..], |shown| &shown.items);
+        let first = items.iter().filter(|item| item.has_row()).nth_back(SLIDE_ITEMS);
+        match first.map(|item| item.at().us) {
+            Some(from_us) if self.shown_scene.example.is_none() => {
+                self.sequence_of_range(&(from_us..=self.shown_us), look)
+            }
+            _ => self.sequence_so_far(look),
+        }
+    }
+
     /// The open example's plot. If the reader has changed the history, the diagram still begins where the example did.
     fn plot(&self) -> Option<Plot> {
         let scene = &self.shown_scene;
@@ -168,10 +183,11 @@ impl Clip {
         let mut sequence = self.player.sequence(plot);
 
         if let Some(example) = &self.example {
-            // At the last stop, look ahead to see how the messages in flight end. Skip this if the diagram has a table
-            // of the servers' states, which would not reflect the messages that seem to have arrived.
+            // At the last stop, look ahead to see how the messages in flight end. Skip this if the diagram
+            // has a table of the servers' states, which would not reflect the messages that seem to have arrived.
             let is_at_last_stop = excerpt.stops_reached == example.stops.len();
             if is_at_last_stop && !look.layers.has(Layer::States) {
+                sequence.ends_at_cursor = example.stops.last().is_some_and(is_about_outcome);
                 self.player.go_to_position(Position::at(excerpt.until.us + LANDING_US));
                 sequence.complete_arrivals(&self.player.sequence(plot));
             }
@@ -220,4 +236,10 @@ fn position_of(stop: &Stop) -> Position {
         us: stop.us,
         step: Some(stop.step),
     }
+}
+
+/// Whether a caption has waited for something to arrive or to change. Any other caption may be about a message that is
+/// still on its way.
+fn is_about_outcome(stop: &Stop) -> bool {
+    !stop.is_end && stop.outline.is_at_awaited && stop.outline.awaited != Awaited::Sending
 }

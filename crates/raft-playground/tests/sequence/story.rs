@@ -241,3 +241,56 @@ fn a_tally_names_the_voters_that_have_no_lifeline() {
     let script = "leader: S1\nlifelines: S1, S2\nlayers: +states\nat 0 ms: write x=1 to S1\n+60 ms: say: Done.";
     assert_in_order(&rows_of(script), &["3 of 3 voters, 2 needed (including S3)"]);
 }
+
+/// The labels in the image of a script that S1 begins as the leader.
+fn labels_of_image(script: &str) -> String {
+    let session = &mut played(&format!("show: sequence\nleader: S1\n{script}")).unwrap();
+    let look = Look {
+        layers: Layers::DEFAULT,
+        ..Look::default()
+    };
+    let svg = Clip::of_moment(session, Lang::En).sequence(None, &look).to_string();
+    let labels = svg.split('<').filter_map(|tag| Some(tag.split_once('>')?.1.trim()));
+    Vec::from_iter(labels.filter(|label| !label.is_empty()))
+        .join("\n")
+        .replace('\u{a0}', " ")
+}
+
+#[test]
+fn an_image_ends_at_its_last_caption_without_heartbeats_that_cross_a_change_of_leader() {
+    let labels = labels_of_image(
+        "at 0 ms: drop the next entries from S1 to S2; write x=1 by c1 to S1
+when c1 was told x=1: begin the diagram; transfer leadership to S2
+when S2 leads: say: S2 wins.",
+    );
+    let (repair, election) = labels.split_once("\nTimeoutNow\n").expect(&labels);
+    assert!(
+        repair.contains("no entry 2") && election.contains("leader, term 2"),
+        "{labels}"
+    );
+    assert_eq!(election.matches("vote granted").count(), 1, "{labels}");
+    for absent in ["heartbeat,", "my term is 2", "no-op"] {
+        assert!(!election.contains(absent), "{labels}");
+    }
+}
+
+#[test]
+fn a_timed_caption_keeps_the_messages_that_are_on_their_way() {
+    let labels = labels_of_image("at 100 ms: write x=1 by c1 to S1\nwhen S1 logged x=1\n+1 ms: say: It is on its way.");
+    assert!(labels.contains("AppendEntries [x=1]"), "{labels}");
+}
+
+#[test]
+fn a_slide_has_only_the_last_rows_of_a_long_history() {
+    let session = &mut shown(Session::new(7));
+    for _ in 0..12 {
+        session.update(Action::SeekTo {
+            us: session.now_us() + 500_000,
+        });
+        session.update(Action::WriteNext);
+    }
+    let svg = Clip::of_session(session, Lang::En)
+        .sequence_for_slide(&Look::default())
+        .to_string();
+    assert!(svg.contains("z=12") && !svg.contains("x=7"));
+}
