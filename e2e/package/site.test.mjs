@@ -85,6 +85,13 @@ for (const [name, launch] of Object.entries({
     const link = await page.locator("raft-playground").evaluate((element) => element.shareUrl());
     assert.match(link, /^file:.*\/raft-playground\.html#v1\./);
 
+    // A figure is a frame, with the chosen picture.
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: t("share.share") }).click();
+    await page.getByRole("button", { name: t("share.element") }).click();
+    await page.getByRole("radio", { name: t("clip.sequence"), exact: true }).check();
+    assert.match(await page.getByLabel(t("clip.code")).inputValue(), /^<iframe [^>]*show=sequence/);
+
     // The editor, which normally loads on demand, is in the file too.
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: t("share.share") }).click();

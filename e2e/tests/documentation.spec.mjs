@@ -2,6 +2,9 @@
 //
 // `render` draws a script's poster and returns its tag.
 
+import { readFileSync } from "node:fs";
+
+import { sizeIn } from "../../web/element/image-file.js";
 import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
@@ -388,3 +391,105 @@ test("a layout with a panel invites a click and can start over", async ({ page }
   await figure.host.getByRole("button", { name: t("examples.start_over") }).click();
   await expect.poll(async () => (await figure.call("snapshot")).servers[2].role).not.toBe("crashed");
 });
+
+test("a figure gives a remote's keys back once it has no line or step for them", async ({ page }) => {
+  const figure = await openLiveFigure(page, '<raft-playground src="figure.raft" speed="1"></raft-playground>');
+  await page.evaluate(() => {
+    globalThis.reached = [];
+    document.addEventListener("keydown", ({ key }) => globalThis.reached.push(key));
+  });
+  const reached = () => page.evaluate(() => globalThis.reached);
+  await figure.host.locator(".playground").focus();
+  await page.keyboard.press("PageDown");
+  await expect(caption(figure)).toContainText("member add");
+  expect(await reached()).toEqual([]);
+  await page.keyboard.press("PageDown");
+  expect(await reached()).toEqual(["PageDown"]);
+
+  await page.keyboard.press("PageUp");
+  await expect(caption(figure)).toHaveText("infra1 leads.");
+  await figure.shape(2).click();
+  for (const key of ["PageDown", "PageUp"]) await page.keyboard.press(key);
+  expect(await reached()).toEqual(["PageDown", "PageDown", "PageUp"]);
+});
+
+test("a remote reads on after a click on the log table, but a slider keeps its keys", async ({ page }) => {
+  const body = '<raft-playground src="figure.raft" speed="1" show="logs headline controls time"></raft-playground>';
+  const figure = await openLiveFigure(page, body);
+  await page.evaluate(() => {
+    globalThis.reached = [];
+    document.addEventListener("keydown", ({ key }) => globalThis.reached.push(key));
+  });
+  await figure.host.locator(".scroller").first().focus();
+  await page.keyboard.press("PageDown");
+  await expect(caption(figure)).toContainText("member add");
+  await page.keyboard.press("PageDown");
+  await figure.host.getByRole("slider").first().press("PageUp");
+  expect(await page.evaluate(() => globalThis.reached)).toEqual(["PageDown"]);
+});
+
+test("a violation is told in the caption, the buttons fit, and the panel opens on request", async ({ page }) => {
+  const body = '<raft-playground example="overlapping-majorities" step="1" speed="1"></raft-playground>';
+  const figure = await openLiveFigure(page, body);
+  await figure.call("command", "--do=restart S1 --do=partition S1, S2, S3 | S4, S5 --do=time out S2, S4 --play");
+  await expect(figure.host.locator(".headline")).toContainText(t("headline.violated", /.+/));
+  await expect(figure.host.locator(".panel")).toHaveCount(0);
+
+  for (let width = 300; width < 820; width += 18) {
+    await page.setViewportSize({ width, height: 800 });
+    const overhang = () =>
+      figure.host.locator(".figure-row").evaluate((row) => {
+        const { left, right } = row.getBoundingClientRect();
+        const boxes = [...row.querySelectorAll("button")].flatMap((button) => [...button.getClientRects()]);
+        return Math.max(...boxes.flatMap((box) => [left - box.left, box.right - right]));
+      });
+    await expect.poll(overhang, `${width} px`).toBeLessThanOrEqual(0);
+  }
+  await figure.host.locator("button.rules-off").click();
+  await expect(figure.host.locator(".guarantees .violated").first()).toBeVisible();
+});
+
+const SHARED_TABS = [
+  ...["controls.first_steps", "controls.what_happened", "sequence.tab", "rules.rules"].map((tab) => ({ tab })),
+  { tab: "sequence.tab", example: "split-vote" },
+];
+for (const { tab, example } of SHARED_TABS) {
+  test(`Share gives the chosen figure from the tab ${tab} of ${example ?? "free play"}`, async ({ page, context }) => {
+    const playground = await Playground.openWithLeader(page);
+    if (example) await page.evaluate((id) => (location.hash = `example=${id}&step=1`), example);
+    await expect.poll(async () => (await playground.call("snapshot")).example?.id).toBe(example);
+    // An example chooses its picture with buttons.
+    await playground.host.getByRole(example ? "button" : "tab", { name: t(tab), exact: true }).click();
+    await playground.button(t("share.share")).click();
+    await playground.host.getByRole("button", { name: t("share.element") }).click();
+    const choose = (name) => playground.host.getByRole("radio", { name: t(name), exact: true }).check();
+    const article = await context.newPage();
+    for (const [choice, pictures] of [
+      ["clip.sequence", ["sequence"]],
+      ["clip.ring", ["ring"]],
+      ["clip.both", ["ring", "logs"]],
+      ["clip.table", ["logs"]],
+    ]) {
+      await choose(choice);
+      await choose("clip.as_html");
+      const html = await playground.host.getByLabel(t("clip.code")).inputValue();
+      await choose("clip.as_image");
+      const [download] = await Promise.all([
+        page.waitForEvent("download"),
+        playground.button(t("clip.save_image")).click(),
+      ]);
+      const svg = readFileSync(await download.path());
+      const preview = playground.host.locator("dialog[open] canvas");
+      await expect.poll(() => preview.evaluate((canvas) => canvas.height)).toBe(Math.trunc(sizeIn(String(svg)).height));
+      const image = `<img src="data:image/svg+xml;base64,${svg.toString("base64")}" alt="A figure">`;
+      await openArticle(article, html + image);
+      const figures = article.locator("raft-playground .playground");
+      await expect(figures).toHaveCount(2);
+      const shown = () =>
+        figures.evaluateAll((all) =>
+          all.map((figure) => ["ring", "logs", "sequence"].filter((name) => figure.querySelector(`.${name}`))),
+        );
+      await expect.poll(shown, choice).toEqual([pictures, pictures]);
+    }
+  });
+}

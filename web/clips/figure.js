@@ -27,6 +27,15 @@ import { kilobytes } from "./reel.js";
  * @property {"one" | "all"} [steps] Whether an image shows one captioned step, or a strip of all steps.
  */
 
+/**
+ * The chosen figure, from which the preview, the HTML and the image are made.
+ * @typedef {object} Description
+ * @property {Choices["show"]} show
+ * @property {boolean} overridesShow Whether the figure's example or cluster would show something else by itself.
+ * @property {boolean} hasAllSteps
+ * @property {number} [atUs] The time at which the figure opens, unless that is the moment on screen.
+ */
+
 export class FigureContent {
   /** What is exported. Its `clip` draws the history, and its `image` supplies the scenario for an image. */
   #subject;
@@ -119,8 +128,9 @@ export class FigureContent {
 
     this.#codeField.value = "";
     try {
-      if (isImage) this.#showImage(show, steps === "all" || show === "sequence");
-      else this.#showHtml(show);
+      const description = this.#describe(show, steps);
+      if (isImage) this.#showImage(description);
+      else this.#showHtml(description);
     } catch (reason) {
       this.#showStatus(/** @type {Error} */ (reason).message);
     }
@@ -144,30 +154,35 @@ export class FigureContent {
     this.#codeField.wrap = isImage ? "soft" : "off";
   }
 
-  /**
-   * The time at which the figure should open, or undefined to open at the moment on screen. A cluster in which nothing
-   * has happened yet would make an empty figure, so it skips ahead to the moment that `#opening` describes.
-   */
-  get #skipToUs() {
+  /** @type {(show: Choices["show"], steps: Choices["steps"]) => Description} */
+  #describe(show, steps) {
     const { attributes, nowUs } = this.#embedding;
     const { atUs } = this.#opening;
     const isRecordedHistory = Boolean(attributes.state);
-    return isRecordedHistory && atUs !== nowUs ? atUs : undefined;
+    // The form begins with what the reader was looking at, but a figure knows nothing of the page's tabs.
+    const ownShow = isRecordedHistory ? "ring" : this.#subject.clip.defaults().showOfExample;
+    return {
+      show,
+      overridesShow: show !== ownShow,
+      hasAllSteps: steps === "all" || show === "sequence",
+      // A cluster in which nothing has happened yet would make an empty figure, so it skips ahead.
+      atUs: isRecordedHistory && atUs !== nowUs ? atUs : undefined,
+    };
   }
 
   /**
    * Draws the image and shows its Markdown. The author's choices are written into the image's scenario, so that
    * `raft-playground render` draws the same image from that scenario.
-   * @type {(show: Choices["show"], isStrip: boolean) => void}
+   * @param {Description} description
    */
-  #showImage(show, isStrip) {
-    const { clip, lang, image } = this.#subject;
+  #showImage({ show, overridesShow, hasAllSteps, atUs }) {
+    const { lang, image } = this.#subject;
     if (!image) return;
     // `web` is the WebAssembly module. Its `withHeading` sets a header line of a scenario, such as `show: logs`.
     const { web, step } = image;
-    let script = image.script(this.#skipToUs);
-    if (show !== clip.defaults().show) script = web.withHeading(script, "show", show);
-    script = web.withHeading(script, "image", isStrip ? "strip" : `step ${step}`);
+    let script = image.script(atUs);
+    if (overridesShow) script = web.withHeading(script, "show", show);
+    script = web.withHeading(script, "image", hasAllSteps ? "strip" : `step ${step}`);
 
     const options = { theme: "auto", lang: lang.replace("zh-CN", "zh") };
     const scriptImage = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
@@ -184,21 +199,21 @@ export class FigureContent {
     }
   }
 
-  /** @param {Choices["show"]} show */
-  #showHtml(show) {
+  /** @param {Description} description */
+  #showHtml({ show, overridesShow, atUs }) {
     const { clip, lang } = this.#subject;
     const { link, frame } = this.#embedding;
     const { caption } = this.#opening;
 
     /** @type {Record<string, string>} */
     const attributes = {};
-    if (this.#skipToUs !== undefined) attributes.at = `${this.#skipToUs / 1_000} ms`;
-    if (show !== clip.defaults().show) attributes.show = `${show} headline controls`;
+    if (atUs !== undefined) attributes.at = `${atUs / 1_000} ms`;
+    if (overridesShow) attributes.show = `${show} headline controls`;
     attributes.lang = lang;
 
     // Readers see the caption and a link if the playground does not run.
     const fallback = () => sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"));
-    this.#codeField.value = frame ?? embedCode(this.#embedding, attributes, fallback());
+    this.#codeField.value = frame?.(attributes) ?? embedCode(this.#embedding, attributes, fallback());
     this.#showPreview(clip.poster({ show }), caption);
   }
 

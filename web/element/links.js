@@ -141,12 +141,13 @@ function frameHeight(element, layout) {
  * The HTML of an iframe that shows the element's content.
  * @param {Element} element
  * @param {string} example
+ * @param {Record<string, string>} [attributes] Further attributes of the element in the frame.
  */
-function iframeHtml(element, example) {
+function iframeHtml(element, example, attributes) {
   const table = showsFailureTable(element) ? "&failure-table" : "";
   const height = frameHeight(element, table ? "failure-table" : targetKind(example));
   const names = namesOption("&", serverNames(element, example));
-  const options = `?lang=${element.snapshot().lang}${names}${table}`;
+  const options = `?${new URLSearchParams({ lang: element.snapshot().lang, ...attributes })}${names}${table}`;
   const page = isOneFile ? pageAddress() : new URL("embed.html", pageAddress());
   const address = escapeAmpersands(`${page}${options}${fragmentOf(element, example)}`);
   const size = `width="100%" height="${height}"`;
@@ -172,7 +173,7 @@ export function describeEmbedding(element, example) {
     attributes,
     hasTask: Boolean(taskSuffix(element)),
     link: clusterLink(element, example),
-    frame: isOneFile ? iframeHtml(element, example) : undefined,
+    frame: isOneFile ? iframeHtml.bind(undefined, element, example) : undefined,
   };
 }
 

@@ -326,6 +326,8 @@ export interface ClipDefaults {
   toUs: number;
   theme: "light" | "dark";
   show: "ring" | "logs" | "ring logs" | "sequence";
+  /** What the open example shows by itself. */
+  showOfExample: ClipDefaults["show"];
   /** The visible layers that a clip can hide. */
   optional: string[];
 }

@@ -121,7 +121,11 @@ impl App {
         }
         if self.drawing.scene.sequence.is_some() {
             let (mut clip, look, _) = self.clip();
-            return clip.sequence_so_far(&Look { theme, ..look });
+            let look = Look { theme, ..look };
+            return match purpose {
+                Purpose::Slide => clip.sequence_for_slide(&look),
+                Purpose::Script | Purpose::Print => clip.sequence_so_far(&look),
+            };
         }
 
         self.draw_ring_and_logs(purpose, theme)

@@ -6,7 +6,7 @@
 use js_sys::Reflect;
 use playground_text::{Lang, Text, share};
 use raft_playground::clip::{self, Look, Range, Reel};
-use raft_playground::model::Layers;
+use raft_playground::model::{Layers, PartSet};
 use raft_playground::palette::Theme;
 use raft_playground::picture::Arrangement;
 use serde::Serialize;
@@ -62,6 +62,7 @@ struct Defaults {
     to_us: f64,
     theme: &'static str,
     show: &'static str,
+    show_of_example: &'static str,
     /// The visible layers that a clip can hide.
     optional: Vec<&'static str>,
 }
@@ -71,6 +72,7 @@ impl Clip {
     pub fn defaults(&self) -> JsValue {
         let range = self.clip.default_range();
         let layers = self.look.layers;
+        let parts = self.clip.parts_of_example().unwrap_or(PartSet::ARTICLE);
         to_js(&Defaults {
             from_us: *range.start() as f64,
             to_us: *range.end() as f64,
@@ -79,12 +81,8 @@ impl Clip {
             } else {
                 "light"
             },
-            show: match self.look.arrangement {
-                _ if self.look.is_sequence => "sequence",
-                Arrangement::LogsOnly => "logs",
-                Arrangement::LogsBelow => "ring logs",
-                Arrangement::RingOnly | Arrangement::Slide => "ring",
-            },
+            show: view_name(self.look.arrangement, self.look.is_sequence),
+            show_of_example: view_name(Arrangement::of(parts), parts.has(PartSet::SEQUENCE)),
             // A layer is visible if hiding it changes the set.
             optional: Layers::OPTIONAL
                 .into_iter()
@@ -133,7 +131,12 @@ impl Clip {
     /// Fails if an option is invalid.
     pub fn poster(&mut self, options: &JsValue) -> Result<String, JsError> {
         let (_, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
-        Ok(self.clip.poster(Some(FIRST_CAPTION), &look).to_string())
+        let poster = if look.is_sequence {
+            self.clip.sequence(Some(FIRST_CAPTION), &look)
+        } else {
+            self.clip.poster(Some(FIRST_CAPTION), &look)
+        };
+        Ok(poster.to_string())
     }
 
     /// Returns the description of a figure's opening moment, and that moment's time in microseconds. An example is
@@ -189,6 +192,15 @@ impl Clip {
 
     fn error(&self, problem: &Text) -> JsError {
         JsError::new(&problem.text(self.lang))
+    }
+}
+
+fn view_name(arrangement: Arrangement, is_sequence: bool) -> &'static str {
+    match arrangement {
+        _ if is_sequence => "sequence",
+        Arrangement::LogsOnly => "logs",
+        Arrangement::LogsBelow => "ring logs",
+        Arrangement::RingOnly | Arrangement::Slide => "ring",
     }
 }
 
