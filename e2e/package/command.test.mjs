@@ -32,6 +32,7 @@ import sharp from "sharp";
 import { optimize } from "svgo";
 
 import { sourceIn } from "../../web/element/image-file.js";
+import { pageFolder } from "../machine.mjs";
 import { script } from "../manual.mjs";
 import { packageFolder } from "../programs.mjs";
 
@@ -189,6 +190,65 @@ test("after a change between a still and a clip, the old file is kept, and repor
   assert.equal(runCli("render", ".", "--check").status, 0);
   write("a.raft", still.replace("is down", "has crashed"));
   assert.match(runCli("render", ".", "--check").stderr, /^a\.raft\.gif is out of date/);
+});
+
+test("linked folders are followed once, and a broken link is reported", () => {
+  write("docs/own/a.raft", script);
+  write("elsewhere/b.raft", script);
+  const links = { shared: "elsewhere", again: "elsewhere", alias: "docs/own", loop: "docs", up: ".", gone: "nowhere" };
+  for (const [name, target] of Object.entries(links))
+    symlinkSync(join(cwd, target), join(cwd, "docs", name), "junction");
+  const { status, stderr } = runCli("render", "docs", "--check");
+  assert.equal(status, 1);
+  assert.deepEqual(stderr.match(/\w+\.raft\.svg is missing/g), ["b.raft.svg is missing", "a.raft.svg is missing"]);
+  assert.match(stderr, /own.a\.raft\.svg/);
+  assert.equal(stderr.match(/gone leads nowhere/g).length, 1);
+  assert.match(stderr, /up leads to a parent folder/);
+});
+
+test("an image can stand in for its script, at its own step", () => {
+  installSharp();
+  write("learner.raft", script);
+  render("--step", "1", "--lang", "zh", "-o", "a.raft.svg");
+  runCli("render", "a.raft.svg", "-o", "b.raft.svg");
+  assert.equal(read("b.raft.svg"), read("a.raft.svg"));
+  assert.equal(runCli("render", "a.raft.svg", "-o", "a.png").status, 0);
+
+  write("plain.svg", "<svg></svg>");
+  for (const name of ["plain.svg", "a.png"]) assert.match(runCli("render", name).stderr, /carries no script/);
+});
+
+test("a PNG that is too tall names the limit, and fits at a smaller width", () => {
+  installSharp();
+  const steps = Array.from({ length: 24 }, (_, nth) => `+80 ms: write k=${nth}\n    say: Step ${nth}.\n`);
+  write("learner.raft", `version: 2\ntitle: Long\nservers: 9\nshow: ring logs\nleader: S1\n${steps.join("")}`);
+  const { status, stderr } = render("--strip", "-o", "a.png");
+  assert.equal(status, 1);
+  assert.match(stderr, /^learner\.raft: The PNG would be \d+ pixels high, but the limit is 32767\.[^\n]*\n$/);
+  assert.equal(render("--strip", "-o", "a.png", "--width", "320").status, 0);
+});
+
+test("the clip of one step counts as up to date, and is kept", () => {
+  installSharp();
+  for (const image of ["step 2", "clip"]) {
+    write("learner.raft", script.replace("image: step 2", `image: ${image}`));
+    render("--step", "2", "-o", "learner.raft.gif");
+    const clip = read("learner.raft.gif");
+    runCli("render", ".");
+    assert.equal(read("learner.raft.gif"), clip);
+    assert.equal(runCli("render", ".", "--check").status, 0);
+    write("learner.raft", read("learner.raft").replace("has the log", "has caught up"));
+    assert.match(runCli("render", ".", "--check").stderr, /^learner\.raft\.gif is out of date/m);
+    rmSync(join(cwd, "learner.raft.svg"), { force: true });
+  }
+});
+
+test("--check names the options of an image that is up to date, and does not advise drawing it again", () => {
+  write("learner.raft", script);
+  runCli("render", ".", "--theme", "dark", "--lang", "zh");
+  const { status, stderr } = runCli("render", ".", "--check");
+  assert.equal(status, 1);
+  assert.match(stderr, /^learner\.raft\.svg is up to date, but was drawn with “--theme dark --lang zh”[^\n]*\n$/);
 });
 
 test("a warning goes to standard error, with the servers' names, and not into the image", () => {
@@ -379,9 +439,9 @@ test("copy replaces the files of another version, and no others", () => {
   assert.equal(read("site/notes.txt"), "Mine.");
   assert.ok(read("site/raft-playground.js").includes(program));
 
-  // Files for bundlers, the tutorial, documentation, types and the command itself are not copied.
+  // The tutorial, documentation, types and the command itself are not copied.
   assert.deepEqual(
-    readdirSync(join(cwd, "site")).filter((name) => /^(packed|learn)|\.(md|ts|mjs)$/.test(name)),
+    readdirSync(join(cwd, "site")).filter((name) => /^learn|\.(md|ts|mjs)$/.test(name)),
     [],
   );
 
@@ -399,6 +459,22 @@ test("copy replaces the files of another version, and no others", () => {
     assert.equal(read(`${folder}/index.html`), "Mine.");
   }
   assert.deepEqual(readdirSync(join(cwd, "home")), ["index.html"]);
+});
+
+test("every script imports only files that are beside it, and a copy has the program once", () => {
+  assert.equal(runCli("copy", "site").status, 0);
+  const site = join(cwd, "site");
+  for (const folder of [site, packageFolder, pageFolder]) {
+    const scripts = readdirSync(folder).filter((name) => /\.m?js$/.test(name));
+    const imports = scripts.flatMap((name) => [
+      ...readFileSync(join(folder, name), "utf8").matchAll(/(?:import\(?|from) ?"(\.\/[^"]+)"/g),
+    ]);
+    assert.ok(imports.length > 0);
+    for (const [, path] of imports) assert.ok(existsSync(join(folder, path)), `${folder} lacks ${path}`);
+  }
+  for (const name of readdirSync(site).filter((name) => name.startsWith("packed."))) {
+    assert.match(read(`site/${name}`), /^throw .*npm package.*\n.{0,30}\n$/);
+  }
 });
 
 test("an image and a list of copied files from release f585d304 are still read", () => {

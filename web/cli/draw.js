@@ -6,6 +6,7 @@ import { Readable } from "node:stream";
 import { stampOf } from "../clips/reel.js";
 import { ScriptImage } from "../clips/image.js";
 import { NAMES } from "../element/built.js";
+import { sourceIn } from "../element/image-file.js";
 import { readScript } from "../element/script-file.js";
 import { STDIO_PATH, formatOf } from "./command-line.js";
 import { packaged, unreadable } from "./files.js";
@@ -28,7 +29,10 @@ const languages = new Set();
  * @property {number[]} [delays] If the file is a clip, how long each frame is shown.
  */
 
-/** @typedef {import("./command-line.js").Flags & { quiet?: boolean }} Options `quiet` leaves out the warnings. */
+/**
+ * `quiet` leaves out the warnings. `shownStep` is the step of the image from which the script was taken.
+ * @typedef {import("./command-line.js").Flags & { quiet?: boolean, shownStep?: number | "strip" }} Options
+ */
 /** @typedef {{ name: string, width?: number, check?: boolean, warn: (text: string) => void }} Job */
 
 /** @param {string} file */
@@ -46,10 +50,15 @@ export async function draw(file, output, flags) {
   const stream = /** @type {ReadableStream<Uint8Array<ArrayBuffer>>} */ (
     Readable.toWeb(file === STDIO_PATH ? process.stdin : createReadStream(file))
   );
-  const script = await readScript(stream, words).catch((reason) => {
+  const text = await readScript(stream, words).catch((reason) => {
+    if (reason instanceof TypeError && formatOf(file)) throw new Refusal(words("no_script", name));
     throw unreadable(name, reason, reason instanceof RangeError ? TOO_LARGE : FAILED);
   });
-  return drawScript(script, name, output, flags);
+  if (!/^\s*<(\?xml|svg|!)/.test(text)) return drawScript(text, name, output, flags);
+
+  const source = sourceIn(text);
+  if (!source) throw new Refusal(words("no_script", name));
+  return drawScript(source.script, name, output, { ...flags, lang: flags.lang ?? source.lang, shownStep: source.step });
 }
 
 /** @type {(script: string, name: string, output: string | undefined, flags: Options) => Promise<Drawing>} */
@@ -69,15 +78,17 @@ async function drawScript(script, name, output, flags) {
   let hasCrashed = false;
   try {
     const { failure, note } = image.play();
-    const isStill = flags.strip || flags.step !== undefined;
-    const format = named ?? (image.asksForClip && !isStill ? "gif" : "svg");
+    const hasChoice = flags.strip || flags.step !== undefined;
+    const { shownStep } = flags;
+    const format = named ?? (image.asksForClip && !hasChoice && shownStep === undefined ? "gif" : "svg");
     // Only playing reveals that standard output gets a clip, which has the script's language.
     const clipLang = flags.lang ?? languageOf(script);
     if (format === "gif" && lang !== clipLang) return drawScript(script, name, output, { ...flags, lang: clipLang });
 
     if (note) warn(note);
     if (failure) throw new Error(failure);
-    if (format !== "gif") return await stillDrawing(image.draw(flags), format, job);
+    const choice = hasChoice || shownStep === undefined ? flags : image.choiceOf(shownStep);
+    if (format !== "gif") return await stillDrawing(image.draw(choice), format, job);
     if (image.outline.show === "sequence") warn(words("clip_of_sequence"));
     return await clipDrawing(image.reel({ step: flags.step, width }), job);
   } catch (reason) {
@@ -91,13 +102,16 @@ async function drawScript(script, name, output, flags) {
 }
 
 /** @type {(drawn: ReturnType<ScriptImage["draw"]>, format: "svg" | "png", job: Job) => Promise<Drawing>} */
-async function stillDrawing({ svg, picture, alternative, step }, format, { width, check, warn }) {
+async function stillDrawing({ svg, picture, alternative, step }, format, { name, width, check, warn }) {
   if (format === "png") {
     const stamp = await stampOf([picture, String(width ?? "")]);
     return {
       format,
       matches: (old) => hasStamp(old, stamp, { check, warn }),
-      content: () => drawPNG(picture, { stamp, width, warn }),
+      content: () =>
+        drawPNG(picture, { stamp, width, warn }).catch((reason) => {
+          throw reason instanceof RangeError ? new Refusal(`${name}: ${reason.message}`) : reason;
+        }),
     };
   }
   return {

@@ -1,10 +1,22 @@
 // Reads and writes the command's files.
 
-import { mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import {
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join, relative, sep } from "node:path";
 
 import { Refusal, describe } from "./refusal.js";
 import { words } from "./words.js";
+
+/** The links that have had their warning. A folder is searched several times in one run. */
+const skippedLinks = new Set();
 
 /**
  * The URL of a file that is shipped next to this script in the npm package.
@@ -42,28 +54,57 @@ export function statusOf(path) {
 }
 
 /**
- * The files under a folder, in order. Leaves out hidden files and folders, `node_modules` and links to folders.
+ * The files under a folder, in order. Leaves out hidden files and folders and `node_modules`. A folder that links lead
+ * to is visited once. A link that leads nowhere, or to a folder above this one, gets a warning.
  * @param {string} folder
  * @param {RegExp} pattern What their names must match.
- * @returns {string[]}
  */
 export function filesUnder(folder, pattern) {
-  let entries;
+  const files = [];
+  const visited = new Set();
+  // Links wait until the real folders are done, so that a file is found under its own path if possible.
+  const [folders, links] = [[folder], /** @type {string[]} */ ([])];
+  for (let next = folders.pop(); next !== undefined; next = folders.pop() ?? links.shift()) {
+    for (const entry of unvisitedEntries(next, visited)) {
+      if (entry.name.startsWith(".") || entry.name === "node_modules") continue;
+      const path = join(next, entry.name);
+      const target = entry.isSymbolicLink() ? statusOf(path) : entry;
+      if (target?.isDirectory() && entry.isSymbolicLink() && isAbove(path, folder)) warnOnce("link_above", path);
+      else if (target?.isDirectory()) (entry.isSymbolicLink() ? links : folders).push(path);
+      else if (pattern.test(entry.name)) files.push(path);
+      else if (!target && !/\.raft$/i.test(path)) warnOnce("broken_link", path);
+    }
+  }
+  return files.sort();
+}
+
+/**
+ * @param {string} folder
+ * @param {Set<string>} visited Real paths, to which this folder's is added.
+ */
+function unvisitedEntries(folder, visited) {
   try {
-    entries = readdirSync(folder, { withFileTypes: true });
+    const realPath = realpathSync(folder);
+    if (visited.has(realPath)) return [];
+    visited.add(realPath);
+    return readdirSync(folder, { withFileTypes: true });
   } catch (reason) {
     // A static site generator may be deleting its output at this moment.
     if (/** @type {NodeJS.ErrnoException} */ (reason).code === "ENOENT") return [];
     throw unreadable(folder, reason);
   }
-  const visible = entries.filter(({ name }) => !name.startsWith(".") && name !== "node_modules");
-  return visible
-    .flatMap((entry) => {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) return filesUnder(path, pattern);
-      return pattern.test(entry.name) ? [path] : [];
-    })
-    .sort();
+}
+
+/** @type {(one: string, other: string) => boolean} */
+function isAbove(one, other) {
+  const way = relative(realpathSync(other), realpathSync(one));
+  return way.split(sep).every((part) => part === "..");
+}
+
+/** @type {(textName: string, link: string) => void} */
+function warnOnce(textName, link) {
+  if (!skippedLinks.has(link)) console.error(words(textName, link));
+  skippedLinks.add(link);
 }
 
 /**

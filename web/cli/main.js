@@ -4,12 +4,18 @@
 import { VERSION } from "../element/built.js";
 import { help, parseCommandLine } from "./command-line.js";
 import { copy } from "./copy.js";
-import { Refusal, report } from "./refusal.js";
+import { asRefusal, report } from "./refusal.js";
 import { render } from "./render.js";
 
 // A reader such as `head` may close the pipe early.
 process.stdout.on("error", (/** @type {NodeJS.ErrnoException} */ error) => {
   if (error.code !== "EPIPE") throw error;
+});
+
+// Frames are drawn ahead, so one can fail while nothing waits for it.
+process.on("uncaughtException", (reason) => {
+  report(asRefusal(reason));
+  process.exit();
 });
 
 try {
@@ -19,6 +25,5 @@ try {
   else if (command === "copy") copy(paths[0]);
   else await render(paths, flags);
 } catch (reason) {
-  if (!(reason instanceof Refusal)) throw reason;
-  report(reason);
+  report(asRefusal(reason));
 }

@@ -3,6 +3,7 @@
 import { availableParallelism } from "node:os";
 
 import { encode } from "../clips/gif.js";
+import { sizeIn } from "../element/image-file.js";
 import { checkGlyphs } from "./glyphs.js";
 import { labelFitter } from "./labels.js";
 import { loadSharp } from "./load-sharp.js";
@@ -12,7 +13,10 @@ import { words } from "./words.js";
 /** @typedef {(text: string) => void} Warn */
 
 // By default, a PNG has two pixels for each of the SVG's, for sharp screens.
-const PNG_DOTS_PER_INCH = 2 * 72;
+const PNG_SCALE = 2;
+const DOTS_PER_INCH = 72;
+// sharp draws no larger SVG image.
+const SIDE_MAX = 32_767;
 // Frames that are drawn ahead of the encoder. Node has four threads for such work.
 const FRAMES_AHEAD = Math.min(availableParallelism(), 4);
 // Follows the stamp of a file that has boxes in place of some characters.
@@ -35,9 +39,13 @@ export function hasStamp(file, stamp, { check = false, warn }) {
  * @param {{ stamp: string, width?: number, warn: Warn }} job
  */
 export async function drawPNG(svg, { stamp, width, warn }) {
+  const size = sizeIn(svg);
+  const scale = width === undefined ? PNG_SCALE : width / size.width;
+  const height = Math.ceil(size.height * scale);
+  if (height > SIDE_MAX) throw new RangeError(words("too_tall", height, SIDE_MAX));
   const { open, stampSuffix } = await prepare([svg], warn);
-  // sharp resizes an SVG image by drawing it at the new size.
-  return open(svg, { density: PNG_DOTS_PER_INCH })
+  // sharp resizes an SVG image by drawing it at the new size, but checks its limit before that.
+  return open(svg, { density: DOTS_PER_INCH * Math.min(scale, PNG_SCALE) })
     .resize(width)
     .withExif({ IFD0: { Software: stamp + stampSuffix } })
     .png()

@@ -27,6 +27,10 @@ export class Refusal extends Error {
   }
 }
 
+/** @param {unknown} reason */
+export const asRefusal = (reason) =>
+  reason instanceof Refusal ? reason : new Refusal(words("unexpected", describe(reason) ?? String(reason)));
+
 /** @param {Refusal} refusal */
 export function report({ message, exitCode }) {
   console.error(message);

@@ -9,7 +9,8 @@ import { sourceIn } from "../element/image-file.js";
 import { STDIO_PATH, formatOf, wrongUsage } from "./command-line.js";
 import { draw, scriptName } from "./draw.js";
 import { contentOf, filesUnder, replaceFile, statusOf } from "./files.js";
-import { FAILED, Refusal, report } from "./refusal.js";
+import { FAILED, Refusal, asRefusal, report } from "./refusal.js";
+import { findVariant, possibleLooks } from "./variants.js";
 import { words } from "./words.js";
 
 /** @typedef {import("./command-line.js").Flags} Flags */
@@ -130,6 +131,7 @@ async function updateAll(paths, flags) {
  */
 async function updateImage(script, flags) {
   try {
+    if (formatOf(script) && flags.output === undefined) throw new Refusal(words("image_needs_output", script));
     const drawing = await draw(script, flags.output, flags);
     const { output = `${script}.${drawing.format}` } = flags;
     const leftover = await staleLeftover(script, drawing, flags);
@@ -141,6 +143,19 @@ async function updateImage(script, flags) {
 
     // Rewriting an unchanged image would make the site rebuild.
     if (isCurrent(output, drawing)) return leftover ? "failed" : "current";
+    if (scriptDecides(flags) && statusOf(output)) {
+      const { theme, lang, width } = flags;
+      const otherStep = await findVariant(script, output, [{ theme, lang, width }]);
+      if (otherStep.isCurrent) {
+        console.log(words("kept", output, argumentsFor(otherStep.advised).join(" ")));
+        return leftover ? "failed" : "current";
+      }
+      // Without `--check`, another look is what the author is asking for.
+      const otherLook = flags.check && (await findVariant(script, output, possibleLooks(output, flags)));
+      if (otherLook && otherLook.isCurrent) {
+        throw new Refusal(words("other_options", output, argumentsFor(otherLook.advised).join(" ")));
+      }
+    }
     if (flags.check) {
       report(new Refusal(words(statusOf(output) ? "stale" : "missing", output)));
       return "stale";
@@ -148,12 +163,14 @@ async function updateImage(script, flags) {
     await write(output, drawing);
     return leftover ? "failed" : "written";
   } catch (reason) {
-    if (!(reason instanceof Refusal)) throw reason;
     // A new `Refusal` has the default exit code, whichever way this script failed.
-    report(new Refusal(reason.message));
+    report(new Refusal(asRefusal(reason).message));
     return "failed";
   }
 }
+
+/** @param {Flags} flags */
+const scriptDecides = ({ output, step, strip }) => output === undefined && step === undefined && !strip;
 
 /**
  * The still beside a script that asks for a clip, or the clip beside one that asks for a still, if it is out of date.
@@ -163,24 +180,9 @@ async function updateImage(script, flags) {
  */
 async function staleLeftover(script, { format }, flags) {
   const path = `${script}.${format === "gif" ? "svg" : "gif"}`;
-  const scriptDecides = flags.output === undefined && flags.step === undefined && !flags.strip;
-  if (!scriptDecides || !statusOf(path)) return undefined;
-  // A still says which step it shows, and in which language.
-  const { step, lang = flags.lang } = (format === "gif" && sourceIn(String(contentOf(path)))) || {};
-  const choices = step === undefined ? [{}] : [{}, step === "strip" ? { strip: true } : { step: String(step) }];
-  // The advice keeps the still's step, if the story still has it.
-  /** @type {Flags} */
-  let advised = { theme: flags.theme, lang, width: format === "gif" ? undefined : flags.width };
-  for (const choice of choices) {
-    const options = { ...advised, ...choice };
-    const drawing = await draw(script, path, { ...options, check: true, quiet: true }).catch((reason) => {
-      // The story may have lost that step, or become too long for a clip.
-      if (!(reason instanceof Refusal)) throw reason;
-    });
-    if (!drawing) continue;
-    if (isCurrent(path, drawing)) return undefined;
-    advised = options;
-  }
+  if (!scriptDecides(flags) || !statusOf(path)) return undefined;
+  const { isCurrent, advised } = await findVariant(script, path, possibleLooks(path, flags));
+  if (isCurrent) return undefined;
   const command = ["raft-playground render", quoted(script), "-o", quoted(path), ...argumentsFor(advised)];
   return { path, command: command.join(" ") };
 }

@@ -103,7 +103,7 @@ export class ScriptImage {
    * @param {Choice} choice
    */
   draw(choice = {}) {
-    const { steps, stillsMax, show } = this.outline;
+    const { stillsMax } = this.outline;
     const request = this.#resolveRequest(choice);
     const { step } = request;
     this.#checkStep(request);
@@ -119,17 +119,31 @@ export class ScriptImage {
     }
 
     const [svg, alternative] = drawn;
-    // A diagram of the whole script comes alive at its end.
-    const source = {
-      script: this.#script,
-      step: step === "strip" && show === "sequence" ? steps : step,
-      lang: this.#lang,
-    };
+    const source = { script: this.#script, step: this.#recordedStep(step), lang: this.#lang };
     return { svg: withSource(svg, source, this.#figure.narrowHeight()), picture: svg, alternative, step: source.step };
+  }
+
+  /**
+   * The choice that draws an image again, given the step that the image records.
+   * @param {number | "strip"} step
+   * @returns {Choice}
+   */
+  choiceOf(step) {
+    if (step === this.#recordedStep(this.#resolveRequest({}).step)) return {};
+    return step === "strip" ? { strip: true } : { step: String(step) };
   }
 
   free() {
     this.#figure.free();
+  }
+
+  /**
+   * A diagram of the whole script comes alive at its end.
+   * @param {number | "strip"} step
+   */
+  #recordedStep(step) {
+    const { show, steps } = this.outline;
+    return step === "strip" && show === "sequence" ? steps : step;
   }
 
   /**

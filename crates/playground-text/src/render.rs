@@ -50,6 +50,11 @@ crate::texts! {
     long_clip(max) = "The story is too long for a clip, which lasts at most {max} seconds. Divide the script, or shorten its captions.",
         "故事太长，动图最长 {max} 秒。请把脚本拆开，或缩短解说。";
     clip_of_sequence = "Warning: a sequence diagram cannot be animated, so the clip shows the ring.", "警告：时序图无法做成动图，改为画环形图。";
+    too_tall(height, max) = "The PNG would be {height} pixels high, but the limit is {max}. Use a smaller --width, draw one step, or draw SVG.",
+        "这张 PNG 将高达 {height} 像素，上限是 {max}。请调小 --width、只画一步，或改为生成 SVG。";
+    no_script(name: &str) = "{name} carries no script. Only an SVG image drawn as a figure does.", "{name} 没有内嵌脚本，只有作为插图生成的 SVG 才有。";
+    image_needs_output(name: &str) = "{name} is an image. To draw its script, give it alone, with -o.", "{name} 是图片。要画它内嵌的脚本，请单独指定它，并加上 -o。";
+    unexpected(why: &str) = "The command failed: {why}", "命令执行失败：{why}";
     drawing(percent, name: &str) = "Drawing {percent}%: {name}", "正在绘制 {percent}%：{name}";
     no_sharp = "A GIF or a PNG needs the package sharp. Install it with “npm install --save-dev sharp”.", "生成 GIF 或 PNG 需要 sharp 包，请运行“npm install --save-dev sharp”安装。";
     broken_sharp(why: &str) = "The package sharp is installed, but cannot be loaded: {why}", "sharp 包已安装，但无法加载：{why}";
@@ -75,6 +80,12 @@ crate::texts! {
     stale_leftover(name: &str, image: &str, command: &str) =
         "{name} is out of date or was drawn with other options, and its script now draws {image}. Delete or rename {name}, or draw it again with “{command}”.",
         "{name} 已过期，或是用其他选项生成的，而脚本现在生成的是 {image}。请删除或重命名 {name}，或运行“{command}”重新生成。";
+    kept(name: &str, options: &str) = "{name} is up to date, as drawn with “{options}”. Delete it to get the script’s own image.",
+        "{name} 是用“{options}”生成的，仍是最新。想要脚本默认的图片，请先删除它。";
+    broken_link(name: &str) = "Warning: the link {name} leads nowhere, so it was skipped.", "警告：链接 {name} 的目标不存在，已跳过。";
+    link_above(name: &str) = "Warning: the link {name} leads to a parent folder, so it was skipped.", "警告：链接 {name} 指向上级目录，已跳过。";
+    other_options(name: &str, options: &str) = "{name} is up to date, but was drawn with “{options}”. Give --check the same theme, language and width.",
+        "{name} 仍是最新，但它是用“{options}”生成的。请给 --check 指定同样的主题、语言和宽度。";
     missing(name: &str) = "{name} is missing.", "缺少 {name}。";
     orphan(image: &str, script: &str) = "Warning: {image} cannot be checked, because there is no {script}. To get the script back, drop the image on the playground.",
         "警告：找不到 {script}，无法检查 {image}。把图片拖进演练场即可找回脚本。";
