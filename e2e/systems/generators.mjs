@@ -20,6 +20,14 @@ export const GENERATORS = [
     output: "site",
   },
   {
+    name: "zensical",
+    heading: "Zensical",
+    page: "docs/guide/learner.md",
+    settings: ["zensical.toml"],
+    build: python("zensical build"),
+    output: "site",
+  },
+  {
     name: "sphinx",
     heading: "Sphinx",
     page: "docs/guide/learner.md",

@@ -34,7 +34,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     if chosen.is_empty() {
         tools::require(&[&tools::NODE_24])?;
     }
-    if is_chosen("mkdocs") || is_chosen("sphinx") {
+    if ["mkdocs", "sphinx", "zensical"].into_iter().any(is_chosen) {
         tools::require(&[&tools::PYTHON_VENV])?;
     }
     let needs = NEEDS.into_iter().filter(|(name, _)| is_chosen(name));
