@@ -399,9 +399,12 @@ test("a figure gives a remote's keys back once it has no line or step for them",
     document.addEventListener("keydown", ({ key }) => globalThis.reached.push(key));
   });
   const reached = () => page.evaluate(() => globalThis.reached);
-  await figure.host.locator(".playground").focus();
+  await caption(figure).click();
   await page.keyboard.press("PageDown");
   await expect(caption(figure)).toContainText("member add");
+  // The hint about Enter and Tab would cover the buttons.
+  const hint = await figure.host.locator(".playground").evaluate((root) => getComputedStyle(root, "::after").content);
+  expect(hint).toBe("none");
   expect(await reached()).toEqual([]);
   await page.keyboard.press("PageDown");
   expect(await reached()).toEqual(["PageDown"]);

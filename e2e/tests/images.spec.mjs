@@ -153,6 +153,16 @@ test("a figure follows its room when the window turns or its parent shrinks @fir
   await expect.poll(async () => (await heightsOf(boxes))[0]).toBeGreaterThan(312);
 });
 
+test("a page can measure the room for an image by collapsing it, as reveal.js does @firefox", async ({ page }) => {
+  await openArticle(page, `<section>${IMAGE.replace("<img", '<img style="height: 300px"')}</section>`);
+  await expect.poll(() => heightsOf(page.locator(".raft-figure"))).toEqual([300]);
+  const takenHeight = await page.locator("section > img").evaluate((image) => {
+    image.style.height = "0px";
+    return image.parentElement.offsetHeight;
+  });
+  expect(takenHeight).toBeLessThan(30);
+});
+
 test("a figure that is alone in a column keeps that column's width @firefox", async ({ page }) => {
   await page.setViewportSize({ width: 900, height: 800 });
   const rules = "p { flex: 1; min-width: 0 } p > img:only-child { max-height: 80vh; max-width: 100% }";

@@ -48,7 +48,7 @@ class TabStop {
     mount.after(this.#endMarker);
     // Capture, because the playground stops its key events from propagating.
     mount.addEventListener("keydown", (event) => this.#onKey(event), { signal, capture: true });
-    mount.addEventListener("pointerdown", () => (this.#isInside = true), { signal, capture: true });
+    mount.addEventListener("pointerdown", () => this.#onPress(), { signal, capture: true });
     mount.addEventListener("focusin", (event) => this.#onFocusIn(event), { signal });
     mount.addEventListener("focusout", () => this.#onFocusOut(), { signal });
     this.#endMarker.addEventListener("focus", () => this.#onMarkerFocus(), { signal });
@@ -58,6 +58,12 @@ class TabStop {
   /** @returns {HTMLElement | null} */
   get #root() {
     return this.#mount.querySelector(".playground");
+  }
+
+  /** A reader who has clicked needs no hint about Enter and Tab, even if they go on with a remote's keys. */
+  #onPress() {
+    this.#isInside = true;
+    this.#mount.dataset.clicked = "";
   }
 
   /** @param {KeyboardEvent} event */
@@ -91,6 +97,7 @@ class TabStop {
 
   /** @param {FocusEvent} event */
   #onFocusIn({ target }) {
+    if (isTabbing) delete this.#mount.dataset.clicked;
     if (target === this.#root) return;
     if (isTabbing && !this.#isInside) this.#root?.focus();
     else this.#isInside = true;
