@@ -4,7 +4,7 @@
 use playground_model::Layer;
 use playground_model::rules::rule_texts;
 use playground_model::sequence::{Fate, Item};
-use playground_text::{Text, sequence as words};
+use playground_text::{Text, mistakes, sequence as words};
 
 use super::Subject;
 use super::selection::Selection;
@@ -25,7 +25,7 @@ pub(super) fn sentences(subject: &Subject, selection: &Selection, has_walls: boo
     let last_line = [has_walls.then(words::wall_key), cross, left_out]
         .into_iter()
         .flatten()
-        .reduce(words::with_space);
+        .reduce(mistakes::sentences);
 
     let variant = subject.sequence.has_two_stage_elections.then(words::two_stages);
     let rules = rules_remark(subject);

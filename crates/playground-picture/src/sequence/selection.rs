@@ -35,7 +35,8 @@ pub(super) struct Selection {
 impl Selection {
     pub(super) fn of(subject: &Subject) -> Selection {
         let sequence = subject.sequence;
-        let actors = all_actors(subject);
+        let mut actors = all_actors(subject);
+        gather_zones(&mut actors, &sequence.zones);
         let lifelines = choose_lifelines(subject, &actors);
 
         let mut hidden = BTreeSet::new();
@@ -65,6 +66,17 @@ impl Selection {
             items,
             left_out,
         }
+    }
+}
+
+/// Puts the servers of each zone side by side, however late they have joined it.
+fn gather_zones(actors: &mut [Actor], zones: &[(String, Vec<u64>)]) {
+    let zone_of = |actor: &Actor| {
+        let is_member = |(_, servers): &(String, Vec<u64>)| actor.server().is_some_and(|id| servers.contains(&id));
+        zones.iter().position(is_member).unwrap_or(zones.len())
+    };
+    for run in actors.chunk_by_mut(|one, next| one.server().is_some() && next.server().is_some()) {
+        run.sort_by_key(zone_of);
     }
 }
 

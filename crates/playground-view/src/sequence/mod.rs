@@ -288,12 +288,15 @@ fn milestones_ago_us(timeline: &Timeline, until: Moment, count: usize) -> u64 {
     passed.checked_sub(count).map_or(0, |nth| milestones[nth].moment.at.0)
 }
 
-/// Each zone's name and the ids of its servers.
+/// Each zone's name and the ids of its servers, including those that have yet to join.
 fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
     let zones = &world.config().zones;
-    let servers = |nth| world.servers_in_zone(nth).map(|id| id.0).collect();
     let all = zones.list.iter().enumerate();
-    all.map(|(nth, zone)| (zone.name.to_string(), servers(nth))).collect()
+    all.map(|(nth, zone)| {
+        let servers = zones.servers_of(nth).chain(zone.newcomers.iter().copied());
+        (zone.name.to_string(), servers.map(|id| id.0).collect())
+    })
+    .collect()
 }
 
 /// The default start of an example's diagram, which skips an election that only sets the stage.

@@ -281,6 +281,13 @@ fn a_timed_caption_keeps_the_messages_that_are_on_their_way() {
 }
 
 #[test]
+fn a_server_that_joins_a_zone_shares_its_band() {
+    let labels = labels_of_image("zones: 2 + 1\nthen: add voter S4 in zone A\n+1 s: say: Look.");
+    assert_eq!(labels.matches("Zone A").count(), 1, "{labels}");
+    assert!(labels.contains("S1\nS2\nS4\nS3"), "{labels}");
+}
+
+#[test]
 fn a_slide_has_only_the_last_rows_of_a_long_history() {
     let session = &mut shown(Session::new(7));
     for _ in 0..12 {
