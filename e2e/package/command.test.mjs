@@ -248,7 +248,11 @@ test("--check names the options of an image that is up to date, and does not adv
   runCli("render", ".", "--theme", "dark", "--lang", "zh");
   const { status, stderr } = runCli("render", ".", "--check");
   assert.equal(status, 1);
-  assert.match(stderr, /^learner\.raft\.svg is up to date, but was drawn with “--theme dark --lang zh”[^\n]*\n$/);
+  assert.match(stderr, /^learner\.raft\.svg is up to date, .* --theme dark --lang zh --check”\.\n$/);
+
+  installSharp();
+  render("-o", "a.png");
+  assert.match(render("-o", "a.png", "--width", "800", "--check").stderr, /is up to date.* -o a\.png --check”\.\n$/);
 });
 
 test("a warning goes to standard error, with the servers' names, and not into the image", () => {

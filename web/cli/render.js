@@ -150,16 +150,8 @@ async function updateImage(script, flags) {
         console.log(words("kept", output, argumentsFor(otherStep.advised).join(" ")));
         return leftover ? "failed" : "current";
       }
-      // Without `--check`, another look is what the author is asking for.
-      const otherLook = flags.check && (await findVariant(script, output, possibleLooks(output, flags)));
-      if (otherLook && otherLook.isCurrent) {
-        throw new Refusal(words("other_options", output, argumentsFor(otherLook.advised).join(" ")));
-      }
     }
-    if (flags.check) {
-      report(new Refusal(words(statusOf(output) ? "stale" : "missing", output)));
-      return "stale";
-    }
+    if (flags.check) return await reportMismatch(script, output, flags);
     await write(output, drawing);
     return leftover ? "failed" : "written";
   } catch (reason) {
@@ -167,6 +159,21 @@ async function updateImage(script, flags) {
     report(new Refusal(asRefusal(reason).message));
     return "failed";
   }
+}
+
+/**
+ * Says why an image fails `--check`. One that was only drawn with other options is not "stale", so that nobody is
+ * advised to overwrite it.
+ * @type {(script: string, output: string, flags: Flags) => Promise<Outcome>}
+ */
+async function reportMismatch(script, output, flags) {
+  const variant = statusOf(output) && (await findVariant(script, output, possibleLooks(output, flags)));
+  if (variant?.isCurrent) {
+    report(new Refusal(words("other_options", output, `${commandFor(script, output, variant.advised)} --check`)));
+    return "failed";
+  }
+  report(new Refusal(words(variant ? "stale" : "missing", output)));
+  return "stale";
 }
 
 /** @param {Flags} flags */
@@ -183,9 +190,12 @@ async function staleLeftover(script, { format }, flags) {
   if (!scriptDecides(flags) || !statusOf(path)) return undefined;
   const { isCurrent, advised } = await findVariant(script, path, possibleLooks(path, flags));
   if (isCurrent) return undefined;
-  const command = ["raft-playground render", quoted(script), "-o", quoted(path), ...argumentsFor(advised)];
-  return { path, command: command.join(" ") };
+  return { path, command: commandFor(script, path, advised) };
 }
+
+/** @type {(script: string, output: string, flags: Flags) => string} */
+const commandFor = (script, output, flags) =>
+  ["raft-playground render", quoted(script), "-o", quoted(output), ...argumentsFor(flags)].join(" ");
 
 /** @param {string} path */
 const quoted = (path) => (/[\s&()';]/.test(path) ? `"${path}"` : path);

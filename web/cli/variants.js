@@ -8,8 +8,8 @@ import { Refusal } from "./refusal.js";
 
 /** @typedef {import("./command-line.js").Flags} Flags */
 
-/** Where a GIF file has its width. */
 const GIF_WIDTH_OFFSET = 6;
+const PNG_WIDTH_OFFSET = 16;
 
 /**
  * Tries the script's own choice, and then the steps that the image could show.
@@ -59,17 +59,23 @@ async function* drawingsOf(script, path, look, old) {
 }
 
 /**
- * The themes, languages and widths with which an image may have been drawn, as far as the flags leave them open.
+ * The themes, languages and widths with which an image may have been drawn, beginning with those of the flags.
  * @type {(path: string, flags: Flags) => Flags[]}
  */
 export function possibleLooks(path, flags) {
   const old = contentOf(path) ?? Buffer.alloc(0);
-  const isClip = formatOf(path) === "gif";
+  const format = formatOf(path);
+  const isSvg = format !== "gif" && format !== "png";
   const lang = sourceIn(String(old))?.lang ?? flags.lang;
-  const ownWidth = old.length >= GIF_WIDTH_OFFSET + 2 ? String(old.readUInt16LE(GIF_WIDTH_OFFSET)) : undefined;
-  const widths = isClip ? [...new Set([flags.width, flags.width ?? ownWidth])] : [undefined];
-  const themes = flags.theme ? [flags.theme] : [undefined, "dark", ...(isClip ? [] : ["light"])];
-  return widths.flatMap((width) => themes.map((theme) => ({ theme, lang, width })));
+  const widths = new Set(isSvg ? [undefined] : [flags.width, undefined, widthOf(old, format)]);
+  const themes = new Set([flags.theme, undefined, "dark", isSvg ? "light" : undefined]);
+  return [...widths].flatMap((width) => [...themes].map((theme) => ({ theme, lang, width })));
+}
+
+/** @type {(image: Buffer, format: "gif" | "png") => string | undefined} */
+function widthOf(image, format) {
+  if (image.length < PNG_WIDTH_OFFSET + 4) return undefined;
+  return String(format === "gif" ? image.readUInt16LE(GIF_WIDTH_OFFSET) : image.readUInt32BE(PNG_WIDTH_OFFSET));
 }
 
 /** @type {(image: Buffer) => Flags[]} */

@@ -84,8 +84,8 @@ crate::texts! {
         "{name} 是用“{options}”生成的，仍是最新。想要脚本默认的图片，请先删除它。";
     broken_link(name: &str) = "Warning: the link {name} leads nowhere, so it was skipped.", "警告：链接 {name} 的目标不存在，已跳过。";
     link_above(name: &str) = "Warning: the link {name} leads to a parent folder, so it was skipped.", "警告：链接 {name} 指向上级目录，已跳过。";
-    other_options(name: &str, options: &str) = "{name} is up to date, but was drawn with “{options}”. Give --check the same theme, language and width.",
-        "{name} 仍是最新，但它是用“{options}”生成的。请给 --check 指定同样的主题、语言和宽度。";
+    other_options(name: &str, command: &str) = "{name} is up to date, but was drawn with other options. Check it with “{command}”.",
+        "{name} 仍是最新，但它是用其他选项生成的。请用“{command}”检查。";
     missing(name: &str) = "{name} is missing.", "缺少 {name}。";
     orphan(image: &str, script: &str) = "Warning: {image} cannot be checked, because there is no {script}. To get the script back, drop the image on the playground.",
         "警告：找不到 {script}，无法检查 {image}。把图片拖进演练场即可找回脚本。";
