@@ -4,7 +4,7 @@
 //     node build.mjs <page> <assets> <version> <commit>
 //
 // <page> is the output folder. It starts with `index.html` and the compiled WebAssembly, which this script replaces.
-// <assets> holds what `crates/page-assets` has generated: translations, palettes, pictures and other data.
+// <assets> holds what `crates/playground-assets` has generated: translations, palettes, pictures and other data.
 //
 // Files loaded by a script have a hash in their names. Files referenced from HTML keep their names, and our own pages
 // add the hash as a query string. This way a cache cannot mix files from two builds.
@@ -77,7 +77,7 @@ async function addPlayground() {
   addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
   addHashed("canvas-worker.js", await bundle("element/canvas-worker.js"));
   for (const [tool, folder] of Object.entries(TOOLS)) addHashed(tool, await bundleTool(join(folder, tool)));
-  addHashed("encoding.wasm", takeInput("guess_encoding.wasm"));
+  addHashed("encoding.wasm", takeInput("playground_encoding.wasm"));
   addFile("folder.js", await bundle("element/folder.js"));
 
   const script = await bundle("element/raft-playground.js", {
@@ -259,7 +259,7 @@ function insertSigns(html) {
   /** @type {Record<string, string>} */
   const signs = JSON.parse(readFileSync(join(assetsFolder, "learn-signs"), "utf8"));
   return html.replace(/ data-sign="([^"]*)"[^>]*>/g, (tag, name) => {
-    if (!signs[name]) throw new Error(`"${name}" is not a sign; see crates/page-assets/src/signs.rs`);
+    if (!signs[name]) throw new Error(`"${name}" is not a sign; see crates/playground-assets/src/signs.rs`);
     return tag + signs[name];
   });
 }

@@ -70,7 +70,7 @@ jobs:
               cargo run --release -p raft-trace --example measure
               mkdir crates/playground-text/languages/de
               cargo run -p playground-text --example missing de
-              cargo run -p command-text --example missing-command de
+              cargo run -p raft-trace-text --example missing-command de
     runs-on: ubuntu-24.04
     container: rust:1.95-bookworm
     timeout-minutes: 120

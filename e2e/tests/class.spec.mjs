@@ -1,6 +1,6 @@
 // The class list turns what a teacher pastes into one result for each student. The first tests call its modules
 // directly, with made-up grades and the sample lists in `class/`. The `isolated` tests use its dialog in a browser.
-// `crates/raft-playground/tests/authoring/` tests the verdicts.
+// `crates/playground-session/tests/authoring/` tests the verdicts.
 
 import { readFile } from "node:fs/promises";
 

@@ -1,4 +1,4 @@
-// Lessons and homework. `crates/raft-playground/src/lesson/tests/` tests key navigation and the contents of links.
+// Lessons and homework. `crates/playground-session/src/lesson/tests/` tests key navigation and the contents of links.
 
 import { readFile } from "node:fs/promises";
 

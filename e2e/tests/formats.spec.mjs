@@ -1,5 +1,5 @@
 // Rust and JavaScript must agree on the formats of links. This file checks JavaScript against a shared table of cases.
-// `crates/raft-playground/tests/formats.rs` runs the same table on the Rust side.
+// `crates/playground-session/tests/formats.rs` runs the same table on the Rust side.
 //
 // A link's "target" is the part after `#`. It names an example, a puzzle or a recorded history (a "code", `v1.…`). A
 // puzzle's "proof" is the code of a student's moves. A custom scenario's "name" is its compressed text (`s1.…`).
@@ -16,7 +16,7 @@ import { inOrder, t } from "../texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
 
 const table = JSON.parse(
-  readFileSync(new URL("../../crates/raft-playground/tests/formats.json", import.meta.url), "utf8"),
+  readFileSync(new URL("../../crates/playground-session/tests/formats.json", import.meta.url), "utf8"),
 );
 
 /** Opens the teacher's class list. Returns its element, and `pack` and `unpack`, which run in the browser. */

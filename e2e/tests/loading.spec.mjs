@@ -87,7 +87,7 @@ isolated("an example link hides the cluster until the example has loaded", async
 
 isolated("a lesson opens from a link that is pasted while the program loads", async ({ page }) => {
   const formats = JSON.parse(
-    readFileSync(new URL("../../crates/raft-playground/tests/formats.json", import.meta.url), "utf8"),
+    readFileSync(new URL("../../crates/playground-session/tests/formats.json", import.meta.url), "utf8"),
   );
   const release = await holdRequests(page, "**/*.wasm");
   await page.goto("index.html", { waitUntil: "domcontentloaded" });

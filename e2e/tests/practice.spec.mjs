@@ -1,5 +1,5 @@
 // Puzzles and predictions on the page. What counts as solved is tested without a browser, in `raft-sim` and
-// `raft-playground`.
+// `playground-session`.
 
 import { ANY, inOrder, t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";

@@ -1,4 +1,4 @@
-// The form beside Write. Which keys and values it accepts is tested without a browser, in `raft-playground`.
+// The form beside Write. Which keys and values it accepts is tested without a browser, in `playground-session`.
 
 import { t } from "../texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";

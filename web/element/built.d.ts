@@ -11,7 +11,7 @@ export const NAMES: Record<string, string>;
 export const IMPORTS: Record<string, () => Promise<any>>;
 /** The width of an article's column, and so of a figure's image, in pixels. */
 export const COLUMN_WIDTH: number;
-/** A style sheet with the sizes of figures and copied iframes; see `crates/page-assets/src/sizes.rs`. */
+/** A style sheet with the sizes of figures and copied iframes; see `crates/playground-assets/src/sizes.rs`. */
 export const FIGURE_SIZES: string;
 /** The query parameters that configure a cluster; see `session/options.rs`. */
 export const CLUSTER_OPTIONS: string[];

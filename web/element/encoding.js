@@ -1,4 +1,4 @@
-// Guesses the encoding of a file that is not Unicode. The detector, `crates/guess-encoding`, is loaded for the first
+// Guesses the encoding of a file that is not Unicode. The detector, `crates/playground-encoding`, is loaded for the first
 // such file.
 
 import { fetchWasm } from "./loader.js";

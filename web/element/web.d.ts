@@ -35,7 +35,7 @@ export class Grader {
   free(): void;
 }
 
-/** See `Grade` in `crates/raft-playground/src/lesson/grader.rs`. */
+/** See `Grade` in `crates/playground-session/src/lesson/grader.rs`. */
 export interface Grade {
   verdict: "solved" | "unconfirmed" | "unsolved" | "different" | "invalid" | "ungraded";
   moves: number | null;

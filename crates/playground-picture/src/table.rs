@@ -37,7 +37,7 @@ use crate::palette::{MUTED, Shade};
 
 /// The line above the rows, which has the indexes.
 const HEAD_HEIGHT: f64 = 26.0;
-/// A row has its cells, and the pointers below them. `page-assets` exports these heights to the style sheets.
+/// A row has its cells, and the pointers below them. `playground-assets` exports these heights to the style sheets.
 const ROW_HEIGHT: f64 = 47.0;
 pub const CELL_HEIGHT: f64 = 27.0;
 /// The height of a cell in a table without pointers.

@@ -1,4 +1,4 @@
-//! The headline: what the cluster is doing, and what has become of the reader's write. `tests/claims` in `raft-playground`
+//! The headline: what the cluster is doing, and what has become of the reader's write. `tests/claims` in `playground-session`
 //! holds each sentence against the world.
 
 crate::texts! {

@@ -1,4 +1,4 @@
-//! The macros that declare texts. `command-text` uses them too, so `crate` is the catalog that calls them.
+//! The macros that declare texts. `raft-trace-text` uses them too, so `crate` is the catalog that calls them.
 //!
 //! A catalog lists its topics with `topics!`, and each topic's file declares its texts with `texts!`:
 //!

@@ -8,7 +8,7 @@ const RUST_FOLDERS: &[&str] = &[
     "../playground-model/src",
     "../playground-picture/src",
     "../playground-view/src",
-    "../raft-playground/src",
+    "../playground-session/src",
     "../raft-scenario/src",
     "../raft-trace-check/src",
     "../raft-trace-report/src",

@@ -9,7 +9,7 @@ fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
         let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
         (!had_errors).then(|| text.into_owned())
     };
-    raft_scenario::decode(bytes, &decoder, guess_encoding::guess(bytes))
+    raft_scenario::decode(bytes, &decoder, playground_encoding::guess(bytes))
 }
 
 const CHINESE: &str = "标题: 选举\n说明: 你好。\nat 0 ms: crash S1\n";
@@ -51,7 +51,7 @@ fn other_encodings_are_guessed() {
         // Recognized by their Chinese headings.
         (GBK.encode(CHINESE).0.into_owned(), CHINESE, GBK),
         (BIG5.encode(traditional).0.into_owned(), traditional, BIG5),
-        // Left to `guess_encoding`.
+        // Left to `playground_encoding`.
         (GBK.encode("title: 选举").0.into_owned(), "title: 选举", GBK),
         (GBK.encode("title: 李玥").0.into_owned(), "title: 李玥", GBK),
         (b"title: D\xe9j\xe0 vu".into(), "title: Déjà vu", WINDOWS_1252),

@@ -8,11 +8,11 @@
 
 use std::rc::Rc;
 
-use command_text::language::shown;
-use command_text::report as texts;
 use playground_text::{Text, trace as words};
 use raft_trace_check::internal::{TestFailure, withhold_verdict};
 use raft_trace_check::{Cause, History, Problem, Trace, Verdict, Violation, describe, diagnose, verdict};
+use raft_trace_text::language::shown;
+use raft_trace_text::report as texts;
 
 /// The width of a step's description, in terminal columns.
 const STEP_COLUMNS: usize = 60;

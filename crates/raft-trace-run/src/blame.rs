@@ -6,12 +6,12 @@
 
 mod stall_evidence;
 
-use command_text::causes as texts;
-use command_text::language::shown as localize;
 use raft_core::Rule;
 use raft_trace_check::internal::{self, Reach, Scope};
 use raft_trace_check::{History, Mistake, Role, Violation};
 use raft_trace_report::{cause_text, conclusion, names, step_line};
+use raft_trace_text::causes as texts;
+use raft_trace_text::language::shown as localize;
 
 pub(crate) use self::stall_evidence::Stall;
 use crate::clients::Contradiction;

@@ -6,12 +6,12 @@
 
 use std::sync::Arc;
 
-use command_text::clients as texts;
 use raft_core::ReadMode;
 use raft_sim::kv::{Answer, Write};
 use raft_sim::linearizability::{Linearizability, NotLinearizable};
 use raft_sim::{ClientId, Operation, Serial};
 use raft_trace_check::Role;
+use raft_trace_text::clients as texts;
 
 use crate::protocol::role_name;
 use crate::server::{Reply, name};

@@ -4,7 +4,7 @@
 use std::any::Any;
 use std::panic::{self, AssertUnwindSafe};
 
-use command_text::servers as texts;
+use raft_trace_text::servers as texts;
 
 use crate::protocol::{short, write_input};
 use crate::script::FaultScript;

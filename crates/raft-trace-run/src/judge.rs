@@ -57,7 +57,7 @@ fn judge_guarantees(played: &PlayedRun, history: &History) -> Option<Judgement> 
 fn judge_replies(played: &PlayedRun, history: &History) -> Option<Judgement> {
     let wrong = played.clients.contradiction()?;
     let cause = blame::explain_wrong_reply(played, history, &wrong);
-    let text = command_text::clients::not_linearizable(&wrong.headline, timed(&wrong.facts), cause);
+    let text = raft_trace_text::clients::not_linearizable(&wrong.headline, timed(&wrong.facts), cause);
     Some(Judgement::new(Finding::NotLinearizable, wrong.at_us, text).with_note_on(wrong.server))
 }
 

@@ -17,10 +17,10 @@ mod shims;
 use std::ffi::OsString;
 use std::time::Duration;
 
-use command_text::servers as texts;
 use names::Names;
 use raft_trace_check::Role;
 use raft_trace_check::internal::letters;
+use raft_trace_text::servers as texts;
 use serde_json::{Map, Value, json};
 use shims::Shim;
 

@@ -12,8 +12,8 @@
 use std::thread;
 use std::time::{Duration, Instant};
 
-use command_text::servers as texts;
 use raft_trace_check::Role;
+use raft_trace_text::servers as texts;
 use serde_json::Value;
 
 use crate::cluster::{RunningCluster, ServerCall, error};

@@ -14,7 +14,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use command_text::servers as texts;
+use raft_trace_text::servers as texts;
 use serde_json::Value;
 
 use self::children::Child;

@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::time::Duration;
 
-use command_text::servers as texts;
+use raft_trace_text::servers as texts;
 
 use crate::process::{Process, children};
 use crate::protocol;

@@ -11,9 +11,9 @@
 //! People write these programs in many languages, so common variations are accepted. Errors are messages for the
 //! program's author.
 
-use command_text::protocol as texts;
 pub(crate) use raft_trace_check::describe::short;
 use raft_trace_check::{Role, internal};
+use raft_trace_text::protocol as texts;
 use serde_json::{Value, json};
 
 use crate::server::{Answer, Entry, Input, Log, Reply};

@@ -11,8 +11,8 @@
 //! The servers under test need not report their roles, logs or commit indexes, nor answer clients. Each check uses the
 //! evidence that there is. `Habits` records what their answers have revealed so far, such as whether they report roles.
 
-use command_text::recovery as texts;
 use raft_trace_check::Role;
+use raft_trace_text::recovery as texts;
 
 use crate::clients::Clients;
 use crate::finding::Finding;

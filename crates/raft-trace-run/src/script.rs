@@ -6,7 +6,7 @@
 
 use std::ops::RangeInclusive;
 
-use command_text::search as texts;
+use raft_trace_text::search as texts;
 use serde::{Deserialize, Serialize};
 
 pub(crate) const CLUSTER_SIZES: RangeInclusive<usize> = 2..=9;

@@ -21,7 +21,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use command_text::search as texts;
+use raft_trace_text::search as texts;
 
 use self::interrupt::Interrupt;
 pub use self::outcome::{Found, Totals, Warned};

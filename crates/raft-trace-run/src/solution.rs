@@ -19,7 +19,7 @@ mod work_folder;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use command_text::lab_verdict as texts;
+use raft_trace_text::lab_verdict as texts;
 
 use self::build::Built;
 use self::survey::Survey;

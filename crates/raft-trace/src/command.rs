@@ -18,9 +18,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::ArgMatches;
-use command_text::{files as texts, language};
 use raft_trace::{Report, Trace, link};
 use raft_trace_check::internal::Limits;
+use raft_trace_text::{files as texts, language};
 
 use self::console::{cannot_read, file_name, note, say};
 use self::html::HtmlReport;

@@ -1,10 +1,10 @@
 //! The language of the output, and the helpers for inline texts that earlier releases exported. Our own texts are in
-//! `command-text`.
+//! `raft-trace-text`.
 
 use std::fmt;
 
-pub use command_text::language::{current, set};
 use playground_text::Lang;
+pub use raft_trace_text::language::{current, set};
 
 /// Whichever of the two fits the chosen language.
 pub fn pick<T>(english: T, chinese: T) -> T {

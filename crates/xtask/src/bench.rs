@@ -1,6 +1,6 @@
 //! `cargo xtask bench`: runs all benchmarks, which compare their results with budgets.
 //!
-//! They are in `raft-evidence` and its folder `peer`, in the example `seek` of `raft-playground`, and in
+//! They are in `raft-evidence` and its folder `peer`, in the example `seek` of `playground-session`, and in
 //! `e2e` for the browser.
 
 use std::path::PathBuf;
@@ -36,7 +36,7 @@ fn simulation() -> TaskResult {
     let wasm = simulation_as_wasm()?;
     let bench = "run --release --locked --package raft-evidence -- bench --wasm";
     let figures = process::run(process::cargo(bench).arg(wasm));
-    let seek = "run --release --locked --package raft-playground --example seek";
+    let seek = "run --release --locked --package playground-session --example seek";
     figures.and(process::run(process::cargo(seek)))
 }
 

@@ -1,4 +1,4 @@
-//! `cargo xtask lines`: runs the example `lines` of `raft-playground`, which prints the built-in examples as text.
+//! `cargo xtask lines`: runs the example `lines` of `playground-session`, which prints the built-in examples as text.
 
 use crate::flags::Flags;
 use crate::native;

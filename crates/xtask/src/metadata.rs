@@ -146,7 +146,7 @@ mod tests {
         let packages = metadata.packages.iter();
         let left_out = packages.filter(|package| !metadata.workspace_default_members.contains(&package.id));
         let names: BTreeSet<&str> = left_out.map(|package| package.name.as_str()).collect();
-        assert_eq!(names, ["page-bindings", "web"].into());
+        assert_eq!(names, ["playground-bindings", "web"].into());
     }
 
     #[test]

@@ -9,17 +9,17 @@ use crate::process::{self, TaskResult};
 use crate::say;
 
 /// The crates that the page is made of, except `web`, which is built only for WebAssembly.
-/// Its unit tests run in `crates/raft-playground/tests/web_units.rs`.
+/// Its unit tests run in `crates/playground-session/tests/web_units.rs`.
 pub(crate) const PAGE_CRATES: [&str; 11] = [
-    "guess-encoding",
-    "page-assets",
+    "playground-assets",
+    "playground-encoding",
     "playground-model",
     "playground-picture",
+    "playground-session",
     "playground-text",
     "playground-view",
     "raft-core",
     "raft-experiments",
-    "raft-playground",
     "raft-scenario",
     "raft-sim",
 ];
@@ -36,7 +36,7 @@ pub(crate) fn page_crates() -> String {
 pub(crate) fn tool_cargo(subcommand: &str, words: &str) -> Command {
     let packages = page_crates();
     process::cargo(&format!(
-        "{subcommand} --locked --profile tool {packages} -p page-bindings -p xtask {words}"
+        "{subcommand} --locked --profile tool {packages} -p playground-bindings -p xtask {words}"
     ))
 }
 

@@ -35,7 +35,7 @@ pub(crate) fn write(page: &Path) -> TaskResult {
     // Macros count too: the program contains the code that they write.
     let crates = metadata
         .compiled_into("web")
-        .chain(metadata.compiled_into("guess-encoding"));
+        .chain(metadata.compiled_into("playground-encoding"));
     let libraries = npm_libraries()?;
     for package in crates.filter(|package| !package.is_ours).chain(&libraries) {
         let name = format!("{} {}", package.name, package.version);

@@ -1,4 +1,4 @@
-//! `cargo xtask play FILE`: runs the example `play` of `raft-playground`, which plays a scenario from a file.
+//! `cargo xtask play FILE`: runs the example `play` of `playground-session`, which plays a scenario from a file.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -3,8 +3,8 @@
 //! Opening an example, or an *outage* from the failure table, sets the user's own cluster aside. The scene then
 //! `is_away`, and `Action::CloseExample` returns to that cluster and to its tab, the `home_tab`.
 
-use raft_playground::model::Selection;
-use raft_playground::session::Action;
+use playground_session::model::Selection;
+use playground_session::session::Action;
 use yew::prelude::*;
 
 use super::App;

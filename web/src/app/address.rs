@@ -8,8 +8,8 @@
 
 use std::cell::Cell;
 
-use raft_playground::model::example::TOUR;
-use raft_playground::session::Session;
+use playground_session::model::example::TOUR;
+use playground_session::session::Session;
 
 use super::App;
 use super::element_script::ElementScript;

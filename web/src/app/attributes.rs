@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use playground_session::model::{Highlight, Layers, PartSet};
 use playground_text::{Lang, Text};
-use raft_playground::model::{Highlight, Layers, PartSet};
 use yew::prelude::*;
 
 use super::App;

@@ -8,11 +8,11 @@
 
 use std::rc::Rc;
 
+use playground_session::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
+use playground_session::model::Selection;
+use playground_session::model::example::{ExampleOrigin, OpenExample};
+use playground_session::session::{Action, example_text};
 use playground_text::lesson as words;
-use raft_playground::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
-use raft_playground::model::Selection;
-use raft_playground::model::example::{ExampleOrigin, OpenExample};
-use raft_playground::session::{Action, example_text};
 use yew::prelude::*;
 
 use super::{App, Msg, examples};

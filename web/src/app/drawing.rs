@@ -13,10 +13,10 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use playground_session::model::{PartSet, Scene, ServerView};
+use playground_session::picture::{Clock, Picture};
+use playground_session::view::{DrawReason, DrawScheduler};
 use playground_text::Locale;
-use raft_playground::model::{PartSet, Scene, ServerView};
-use raft_playground::picture::{Clock, Picture};
-use raft_playground::view::{DrawReason, DrawScheduler};
 use web_sys::Element;
 use yew::prelude::*;
 

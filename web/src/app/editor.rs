@@ -10,11 +10,11 @@
 
 use std::rc::Rc;
 
+use playground_session::model::PartSet;
+use playground_session::model::example::Example;
+use playground_session::session::Action;
+use playground_session::view::{ImageSetting, PlayedExample, Remark, ScenarioRun, ScriptLines, script_of};
 use playground_text::{Text, examples as words};
-use raft_playground::model::PartSet;
-use raft_playground::model::example::Example;
-use raft_playground::session::Action;
-use raft_playground::view::{ImageSetting, PlayedExample, Remark, ScenarioRun, ScriptLines, script_of};
 use serde::Serialize;
 use yew::platform::spawn_local;
 use yew::prelude::*;

@@ -1,10 +1,10 @@
 //! Notifications from the WebAssembly program to *the script*, which is the custom element's JavaScript. `Notice` in
 //! `web.d.ts` lists them.
 
+use playground_session::model::MarkKind;
+use playground_session::session::Notice;
+use playground_session::view::SceneChange;
 use playground_text::{Lang, Locale, controls};
-use raft_playground::model::MarkKind;
-use raft_playground::session::Notice;
-use raft_playground::view::SceneChange;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::JsValue;

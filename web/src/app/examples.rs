@@ -9,10 +9,10 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use playground_session::model::example::Example;
+use playground_session::model::library::Library;
+use playground_session::view::PlayedExample;
 use playground_text::{Lang, Text};
-use raft_playground::model::example::Example;
-use raft_playground::model::library::Library;
-use raft_playground::view::PlayedExample;
 
 use super::practice;
 

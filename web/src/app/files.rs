@@ -1,8 +1,8 @@
 //! Detects the type of a file that the user has opened, and hands the file back to the element's script.
 
 use js_sys::{Function, Reflect, Uint8Array};
+use playground_session::view::OpenedFile;
 use playground_text::problems;
-use raft_playground::view::OpenedFile;
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::Msg;

@@ -6,9 +6,9 @@
 
 use std::rc::Rc;
 
+use playground_session::session::Action;
+use playground_session::trace;
 use playground_text::problems;
-use raft_playground::session::Action;
-use raft_playground::trace;
 use yew::prelude::*;
 
 use super::drawing::Pace;

@@ -1,8 +1,8 @@
 //! Decides what a key means, given the element that has the focus. `keyboard.rs` runs the resulting command.
 
-use raft_playground::layout::SERVERS_MAX;
-use raft_playground::model::Selection;
-use raft_playground::session::Action;
+use playground_session::layout::SERVERS_MAX;
+use playground_session::model::Selection;
+use playground_session::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 

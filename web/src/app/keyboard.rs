@@ -3,8 +3,8 @@
 //! [`on_key`] works in three steps. It classifies the focused element as a [`Focus`], looks up the [`KeyCommand`] for
 //! the key and that focus, and runs the command. A key without a command is left to the browser and the host page.
 
-use raft_playground::model::{Scene, Selection, TimePanel};
-use raft_playground::session::Action;
+use playground_session::model::{Scene, Selection, TimePanel};
+use playground_session::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::html::Scope;

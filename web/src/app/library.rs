@@ -11,11 +11,11 @@
 
 use std::rc::Rc;
 
+use playground_session::model::PartSet;
+use playground_session::model::example::Example;
+use playground_session::session::Action;
+use playground_session::view::PlayedExample;
 use playground_text::{Locale, problems};
-use raft_playground::model::PartSet;
-use raft_playground::model::example::Example;
-use raft_playground::session::Action;
-use raft_playground::view::PlayedExample;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Opens a link's code by replaying it. A short history is replayed at once; a long one continues as a background job.
 
+use playground_session::session::{LinkReplay, Replay, Session, link_problem};
 use playground_text::Text;
-use raft_playground::session::{LinkReplay, Replay, Session, link_problem};
 use yew::platform::spawn_local;
 
 use super::Msg;

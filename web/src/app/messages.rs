@@ -8,9 +8,9 @@
 
 use std::rc::Rc;
 
+use playground_session::model::Scene;
+use playground_session::session::{Action, Player, Session};
 use playground_text::{Text, problems};
-use raft_playground::model::Scene;
-use raft_playground::session::{Action, Player, Session};
 use wasm_bindgen::JsValue;
 use yew::platform::spawn_local;
 use yew::prelude::*;

@@ -51,10 +51,10 @@ mod visits;
 use std::cell::{Cell, RefCell, RefMut};
 use std::rc::Rc;
 
+use playground_session::layout::Frame;
+use playground_session::model::Scene;
+use playground_session::session::{Action, Player, Session};
 use playground_text::{Locale, ServerNames};
-use raft_playground::layout::Frame;
-use raft_playground::model::Scene;
-use raft_playground::session::{Action, Player, Session};
 use web_sys::Element;
 use yew::html::Scope;
 use yew::prelude::*;

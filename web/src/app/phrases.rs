@@ -1,8 +1,8 @@
 //! Handles the *phrases* that the element's JavaScript sends. A phrase is one instruction or condition in the scenario
 //! language, such as `crash S1` or `S1 leads`.
 
+use playground_session::session::{Action, Phrase};
 use playground_text::{Text, problems};
-use raft_playground::session::{Action, Phrase};
 
 use super::App;
 

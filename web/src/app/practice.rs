@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use raft_playground::model::example::{Example, ExampleOrigin, NEXT_PUZZLE};
-use raft_playground::model::library::Library;
-use raft_playground::session::Session;
+use playground_session::model::example::{Example, ExampleOrigin, NEXT_PUZZLE};
+use playground_session::model::library::Library;
+use playground_session::session::Session;
 use serde::Serialize;
 
 use super::element_script::ElementScript;

@@ -3,9 +3,9 @@
 //! Crashing a server would show no consequences while time is stopped. Such an intervention therefore starts playback,
 //! unless the reader has paused on purpose.
 
-use raft_playground::model::example::OpenExample;
-use raft_playground::model::{PartSet, Scene, Selection};
-use raft_playground::session::Action;
+use playground_session::model::example::OpenExample;
+use playground_session::model::{PartSet, Scene, Selection};
+use playground_session::session::Action;
 
 use super::App;
 use crate::ui::dom;

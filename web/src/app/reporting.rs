@@ -5,10 +5,10 @@
 //! [`Notice`]s, which are events in the cluster, and the [`SceneChange`]s found by comparing two scenes. The host page
 //! gets both through the custom element's JavaScript, the [`ElementScript`].
 
+use playground_session::model::{MarkKind, Scene};
+use playground_session::session::{Notice, Wait};
+use playground_session::view::{SceneChange, changes};
 use playground_text::controls;
-use raft_playground::model::{MarkKind, Scene};
-use raft_playground::session::{Notice, Wait};
-use raft_playground::view::{SceneChange, changes};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use playground_session::view::{PlayedExample, ScenarioRun};
 use playground_text::{Lang, Locale, Text};
-use raft_playground::view::{PlayedExample, ScenarioRun};
 
 use super::Msg;
 use super::examples::{self, Position, UserScenario};

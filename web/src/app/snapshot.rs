@@ -5,12 +5,12 @@
 
 use std::rc::Rc;
 
-use playground_text::Locale;
-use raft_playground::lesson::homework_suffix;
-use raft_playground::model::{
+use playground_session::lesson::homework_suffix;
+use playground_session::model::{
     ClientView, LinkView, LogEntry, LogRow, MessageKind, MessageView, Property, Scene, ServerView, VoteState,
 };
-use raft_playground::session::Session;
+use playground_session::session::Session;
+use playground_text::Locale;
 use serde::{Serialize, Serializer};
 use wasm_bindgen::JsValue;
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use playground_session::session::{Action, Session};
 use playground_text::Text;
-use raft_playground::session::{Action, Session};
 use yew::prelude::*;
 
 use crate::app::job::Job;

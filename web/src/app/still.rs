@@ -1,19 +1,19 @@
 //! The current moment as an SVG image, and the history as a clip or as a figure's script.
 //!
-//! The drawing is done in `raft_playground`. This module translates the page's appearance into its inputs: a [`Look`]
+//! The drawing is done in `playground_session`. This module translates the page's appearance into its inputs: a [`Look`]
 //! for a [`Clip`], which is a copy of the history that can draw any moment, or a [`Still`] for the current scene alone.
 //!
 //! The parts and layers come from the element's attributes, or else from the open example's *presentation*.
 
+use playground_session::clip::{Clip, Look};
+use playground_session::model::sequence_options::PictureKind;
+use playground_session::model::{Layers, PartSet};
+use playground_session::palette::Theme;
+use playground_session::picture::svg::{Colors, Element};
+use playground_session::picture::{Arrangement, Still};
+use playground_session::session::{Instant, Moment};
+use playground_session::view::script_of;
 use playground_text::{Lang, share};
-use raft_playground::clip::{Clip, Look};
-use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::model::{Layers, PartSet};
-use raft_playground::palette::Theme;
-use raft_playground::picture::svg::{Colors, Element};
-use raft_playground::picture::{Arrangement, Still};
-use raft_playground::session::{Instant, Moment};
-use raft_playground::view::script_of;
 
 use super::App;
 use crate::page::frame;

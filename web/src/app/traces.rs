@@ -4,9 +4,9 @@
 //! An [`Opening`] parses the chunks in small pieces, between which the job can yield or be cancelled.
 
 use js_sys::{Function, Promise, Reflect, Uint8Array};
+use playground_session::session::Player;
+use playground_session::trace::Opening;
 use playground_text::{Text, trace as words};
-use raft_playground::session::Player;
-use raft_playground::trace::Opening;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 

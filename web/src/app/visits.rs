@@ -10,11 +10,11 @@
 
 use std::rc::Rc;
 
+use playground_session::lesson::{HandIn, Lesson, LessonProgress, LinkTarget, Navigation, Visit};
+use playground_session::model::exercise::ExerciseInput;
+use playground_session::model::{Scene, Selection};
+use playground_session::session::{Action, Player};
 use playground_text::practice;
-use raft_playground::lesson::{HandIn, Lesson, LessonProgress, LinkTarget, Navigation, Visit};
-use raft_playground::model::exercise::ExerciseInput;
-use raft_playground::model::{Scene, Selection};
-use raft_playground::session::{Action, Player};
 use yew::prelude::*;
 
 use super::element_script::ElementScript;

@@ -8,10 +8,10 @@
 //! to the app, the root UI component, in an [`AttributeChange`]. The app is told about both kinds, so that it can show
 //! or clear error messages.
 
+use playground_session::model::zones::parse_zones;
+use playground_session::model::{Highlight, Layers, PartSet, Selection};
+use playground_session::session::{Action, Config, SLOWDOWN_MILLI_DEFAULT, parse_election_timeout};
 use playground_text::{Lang, Text};
-use raft_playground::model::zones::parse_zones;
-use raft_playground::model::{Highlight, Layers, PartSet, Selection};
-use raft_playground::session::{Action, Config, SLOWDOWN_MILLI_DEFAULT, parse_election_timeout};
 use wasm_bindgen::prelude::*;
 
 use super::Playground;

@@ -4,11 +4,11 @@
 //! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip or a poster takes a single call.
 
 use js_sys::Reflect;
+use playground_session::clip::{self, Look, Range, Reel};
+use playground_session::model::{Layers, PartSet};
+use playground_session::palette::Theme;
+use playground_session::picture::Arrangement;
 use playground_text::{Lang, Text, share};
-use raft_playground::clip::{self, Look, Range, Reel};
-use raft_playground::model::{Layers, PartSet};
-use raft_playground::palette::Theme;
-use raft_playground::picture::Arrangement;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 

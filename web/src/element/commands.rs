@@ -1,7 +1,7 @@
 //! The methods with which the element's script controls playback and acts on the cluster. Each takes effect at once,
 //! and the page is rendered later. Server IDs and times arrive as JavaScript numbers.
 
-use raft_playground::session::{Action, Command, NodeId, Rule};
+use playground_session::session::{Action, Command, NodeId, Rule};
 use wasm_bindgen::prelude::*;
 
 use super::Playground;

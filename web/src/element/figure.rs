@@ -9,17 +9,17 @@
 
 use std::rc::Rc;
 
+use playground_session::clip::{Clip, Look, SECONDS_MAX, STILLS_MAX};
+use playground_session::model::example::Example;
+use playground_session::model::library::Library;
+use playground_session::model::{Layers, PartSet};
+use playground_session::palette::Theme;
+use playground_session::picture::Arrangement;
+use playground_session::picture::poster::PHONE_DIAGRAM_WIDTH;
+use playground_session::picture::svg::Element;
+use playground_session::session::{Action, Session};
+use playground_session::view::{ImageKind, ImageSetting, ScenarioRun, with_heading};
 use playground_text::{Locale, Text, problems};
-use raft_playground::clip::{Clip, Look, SECONDS_MAX, STILLS_MAX};
-use raft_playground::model::example::Example;
-use raft_playground::model::library::Library;
-use raft_playground::model::{Layers, PartSet};
-use raft_playground::palette::Theme;
-use raft_playground::picture::Arrangement;
-use raft_playground::picture::poster::PHONE_DIAGRAM_WIDTH;
-use raft_playground::picture::svg::Element;
-use raft_playground::session::{Action, Session};
-use raft_playground::view::{ImageKind, ImageSetting, ScenarioRun, with_heading};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 

@@ -17,9 +17,9 @@ mod teaching;
 
 use std::cell::Cell;
 
+use playground_session::model::library::Library;
+use playground_session::session::Action;
 use playground_text::{Lang, Text, problems};
-use raft_playground::model::library::Library;
-use raft_playground::session::Action;
 use wasm_bindgen::prelude::*;
 use web_sys::Element;
 use yew::{AppHandle, Renderer};

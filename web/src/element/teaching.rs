@@ -3,9 +3,9 @@
 //! A *draft* is the scenario text in the editor. The *class list* grades the links that students hand in. A *notice* is
 //! a callback to the element's script.
 
+use playground_session::model::library::Library;
+use playground_session::{lesson, view};
 use playground_text::Lang;
-use raft_playground::model::library::Library;
-use raft_playground::{lesson, view};
 use wasm_bindgen::prelude::*;
 
 use super::Playground;

@@ -3,9 +3,9 @@
 //! All captions are rendered on top of each other, so that the box is as tall as the longest one at every step. The
 //! style sheet normally shows only the current caption.
 
+use playground_session::model::example::{OpenExample, Stop};
+use playground_session::model::exercise::ExerciseInput;
 use playground_text::practice;
-use raft_playground::model::example::{OpenExample, Stop};
-use raft_playground::model::exercise::ExerciseInput;
 use yew::prelude::*;
 
 use super::subtitle::Line;

@@ -10,11 +10,11 @@ mod write;
 
 use std::rc::Rc;
 
+use playground_session::model::details::{Details, EventLine};
+use playground_session::model::practice::Practice;
+use playground_session::model::{LogRow, Selection};
+use playground_session::session::{Action, Command};
 use playground_text::{Text, controls};
-use raft_playground::model::details::{Details, EventLine};
-use raft_playground::model::practice::Practice;
-use raft_playground::model::{LogRow, Selection};
-use raft_playground::session::{Action, Command};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;

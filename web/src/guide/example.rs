@@ -16,12 +16,12 @@ mod navigation;
 
 use std::rc::Rc;
 
+use playground_session::model::example::{ExampleKind, OpenExample, Stop};
+use playground_session::model::exercise::{ExerciseInput, Subject};
+use playground_session::model::library::Library;
+use playground_session::model::{Lines, LogRow};
+use playground_session::session::Action;
 use playground_text::{Locale, Text, examples as words, practice, story};
-use raft_playground::model::example::{ExampleKind, OpenExample, Stop};
-use raft_playground::model::exercise::{ExerciseInput, Subject};
-use raft_playground::model::library::Library;
-use raft_playground::model::{Lines, LogRow};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 pub(crate) use self::conclusions::view as conclusions;

@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
+use playground_session::model::details::Details;
+use playground_session::model::zones::{FailureRow, FailureTable, Outage, ShortTimeout, Writes, ZoneFault};
+use playground_session::session::{Action, Zones};
 use playground_text::{Text, zones as words};
-use raft_playground::model::details::Details;
-use raft_playground::model::zones::{FailureRow, FailureTable, Outage, ShortTimeout, Writes, ZoneFault};
-use raft_playground::session::{Action, Zones};
 use yew::prelude::*;
 
 use crate::guide::details::panel_heading;

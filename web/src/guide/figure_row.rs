@@ -4,12 +4,12 @@
 //!
 //! A host page can hide the prompt and its buttons with `::part(invitation)`, and size the row with `::part(controls)`.
 
+use playground_session::model::example::OpenExample;
+use playground_session::model::rules::rule_texts;
+use playground_session::model::sequence_options::PictureKind;
+use playground_session::model::{Lines, Scene, Selection};
+use playground_session::session::{Action, Rule};
 use playground_text::{Text, cluster, controls, examples as words, properties, rules};
-use raft_playground::model::example::OpenExample;
-use raft_playground::model::rules::rule_texts;
-use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::model::{Lines, Scene, Selection};
-use raft_playground::session::{Action, Rule};
 use yew::prelude::*;
 
 use super::example::{self, icon_button};

@@ -2,12 +2,12 @@
 //! leader. Once the visitor has done something, the invitation gives way to one instruction at a time, whose button
 //! carries it out. What follows is told line by line, up to a conclusion. A summary and three ways on come last.
 
+use playground_session::model::exercise::Hint;
+use playground_session::model::first_steps::{Awaited, INSTRUCTIONS, Instruction, Prompt, Told};
+use playground_session::model::{Layers, Lines, Scene};
+use playground_session::session::Action;
+use playground_session::view::{Headline, headline};
 use playground_text::{Text, examples, first_steps as words, rules, story};
-use raft_playground::model::exercise::Hint;
-use raft_playground::model::first_steps::{Awaited, INSTRUCTIONS, Instruction, Prompt, Told};
-use raft_playground::model::{Layers, Lines, Scene};
-use raft_playground::session::Action;
-use raft_playground::view::{Headline, headline};
 use yew::prelude::*;
 
 use crate::menus::help;

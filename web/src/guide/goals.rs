@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
+use playground_session::model::exercise::Hint;
 use playground_text::{Locale, Text, examples as words, first_steps, practice};
-use raft_playground::model::exercise::Hint;
 use web_sys::Element;
 use yew::prelude::*;
 

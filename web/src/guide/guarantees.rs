@@ -3,10 +3,10 @@
 
 use std::rc::Rc;
 
+use playground_session::model::rules::rule_texts;
+use playground_session::model::{Property, SometimesProperty, ViolationView};
+use playground_session::session::Action;
 use playground_text::{controls, properties as words};
-use raft_playground::model::rules::rule_texts;
-use raft_playground::model::{Property, SometimesProperty, ViolationView};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::guide::details::{event_item, link_button, panel_heading, why_button};

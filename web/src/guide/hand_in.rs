@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use playground_session::lesson::{HandIn, NOTE_MAX, TITLE_MAX};
 use playground_text::lesson as words;
-use raft_playground::lesson::{HandIn, NOTE_MAX, TITLE_MAX};
 use yew::prelude::*;
 
 use crate::menus::share::{self, ShareStatus};

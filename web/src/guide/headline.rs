@@ -1,7 +1,7 @@
 //! What is going on, in a sentence or two, for an embed that has no room for the list of events.
 
+use playground_session::view::Headline;
 use playground_text::Locale;
-use raft_playground::view::Headline;
 use yew::prelude::*;
 
 pub(crate) fn view((Headline { main, detail }, is_past, locale): &(Headline, bool, Locale)) -> Html {

@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
+use playground_session::lesson::{HandIn, LessonProgress};
+use playground_session::model::library::Library;
 use playground_text::lesson as words;
-use raft_playground::lesson::{HandIn, LessonProgress};
-use raft_playground::model::library::Library;
 use yew::prelude::*;
 
 use super::hand_in;

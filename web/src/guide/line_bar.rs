@@ -1,8 +1,8 @@
 //! The thin bar that shows a step's lines and the reader's place among them.
 
+use playground_session::model::Lines;
+use playground_session::session::Action;
 use playground_text::examples as words;
-use raft_playground::model::Lines;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;

@@ -8,8 +8,8 @@
 //! 2. [`PanelFocus::remember_focus`] notes the focused element, in case the render removes it.
 //! 3. [`PanelFocus::after_render`] acts on both notes and clears them.
 
-use raft_playground::model::details::Details;
-use raft_playground::model::{Scene, Selection};
+use playground_session::model::details::Details;
+use playground_session::model::{Scene, Selection};
 use web_sys::Element;
 
 use crate::ui::dom::{self, focus_without_scrolling, focused};

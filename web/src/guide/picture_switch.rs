@@ -1,7 +1,7 @@
 //! The control with which the reader switches between the ring, the logs and the sequence diagram.
 
+use playground_session::model::sequence_options::PictureKind;
 use playground_text::{Text, controls, sequence};
-use raft_playground::model::sequence_options::PictureKind;
 use yew::prelude::*;
 
 use crate::ui::{Intent, Ui};

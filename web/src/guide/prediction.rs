@@ -1,10 +1,10 @@
 //! Predictions: a question's choices, the verdict on the guess, and the panel for questions about the running cluster.
 
+use playground_session::model::exercise::ExerciseInput;
+use playground_session::model::practice::Prediction;
+use playground_session::model::prose::plain;
+use playground_session::session::Action;
 use playground_text::{Locale, controls, practice as words};
-use raft_playground::model::exercise::ExerciseInput;
-use raft_playground::model::practice::Prediction;
-use raft_playground::model::prose::plain;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;

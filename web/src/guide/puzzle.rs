@@ -11,13 +11,13 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
+use playground_session::lesson::HandIn;
+use playground_session::model::example::{Example, OpenExample, Stop};
+use playground_session::model::exercise::{ExerciseInput, Hint, Puzzle};
+use playground_session::model::library::Library;
+use playground_session::model::practice::{Attempt, AttemptResult};
+use playground_session::session::Action;
 use playground_text::{Locale, Text, examples, practice as words, situations};
-use raft_playground::lesson::HandIn;
-use raft_playground::model::example::{Example, OpenExample, Stop};
-use raft_playground::model::exercise::{ExerciseInput, Hint, Puzzle};
-use raft_playground::model::library::Library;
-use raft_playground::model::practice::{Attempt, AttemptResult};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::example::button;

@@ -4,9 +4,9 @@
 //! its way to leadership. Straight arrows lead to the next stage, arrows below the row lead back to the first, and
 //! loops above the row stand for a new election. Every position follows from a stage's index.
 
+use playground_session::model::details::{RoleDiagram, RoleState};
+use playground_session::session::Action;
 use playground_text::{Text, controls, ring, server};
-use raft_playground::model::details::{RoleDiagram, RoleState};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;

@@ -10,12 +10,12 @@
 
 use std::rc::Rc;
 
+use playground_session::model::clauses::{CLAUSE_GROUPS, Clause, Light, Lights};
+use playground_session::model::cluster::ClusterSettings;
+use playground_session::model::rules::rule_texts;
+use playground_session::model::source::Source;
+use playground_session::session::{Action, Command};
 use playground_text::{Locale, Text, clauses as words, story};
-use raft_playground::model::clauses::{CLAUSE_GROUPS, Clause, Light, Lights};
-use raft_playground::model::cluster::ClusterSettings;
-use raft_playground::model::rules::rule_texts;
-use raft_playground::model::source::Source;
-use raft_playground::session::{Action, Command};
 use yew::prelude::*;
 
 use crate::ui::{Intent, Part, Ui, dom};

@@ -5,10 +5,10 @@
 
 use std::rc::Rc;
 
+use playground_session::model::zones::Quorum;
+use playground_session::model::{Actor, Selection, Story};
+use playground_session::session::Action;
 use playground_text::{Locale, controls};
-use raft_playground::model::zones::Quorum;
-use raft_playground::model::{Actor, Selection, Story};
-use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 

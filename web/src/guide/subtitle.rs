@@ -1,7 +1,7 @@
 //! The line that says what is happening. It turns gray once the cluster has moved on.
 
+use playground_session::model::Scene;
 use playground_text::Locale;
-use raft_playground::model::Scene;
 use yew::prelude::*;
 
 #[derive(Clone, Default, PartialEq)]

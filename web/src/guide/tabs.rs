@@ -6,11 +6,11 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::Frame;
+use playground_session::model::sequence_options::PictureKind;
+use playground_session::model::{Property, Selection};
+use playground_session::session::Action;
 use playground_text::{Text, controls, examples, properties as words, rules, sequence};
-use raft_playground::layout::Frame;
-use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::model::{Property, Selection};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::picture_switch;

@@ -2,9 +2,9 @@
 //!
 //! A trace is an event log written by any Raft implementation. It can hold several runs, of which one is shown.
 
+use playground_session::model::trace::{OpenTrace, TraceCause, TraceHandle, TraceViolation};
+use playground_session::session::Action;
 use playground_text::{controls, trace as words};
-use raft_playground::model::trace::{OpenTrace, TraceCause, TraceHandle, TraceViolation};
-use raft_playground::session::Action;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! A comparison in the log table: which entries it is about, and its result if the table is the main picture.
 
+use playground_session::model::{Comparison, ServerView, Verdict};
 use playground_text::Locale;
-use raft_playground::model::{Comparison, ServerView, Verdict};
 use yew::prelude::*;
 
 /// The index of the entry that a server compares, or that its own request names.

@@ -5,7 +5,7 @@
 
 use std::cell::Cell;
 
-use raft_playground::model::LogRow;
+use playground_session::model::LogRow;
 
 use super::fit::Fit;
 use crate::ui::recycled_keys::RecycledKeys;

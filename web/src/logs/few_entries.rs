@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use playground_session::model::LogRow;
+use playground_session::palette::term_class;
 use playground_text::{Locale, logs as words, story};
-use raft_playground::model::LogRow;
-use raft_playground::palette::term_class;
 use yew::prelude::*;
 
 /// How many of the latest entries are shown if the caption names none.

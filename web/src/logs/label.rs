@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use playground_session::layout;
+use playground_session::model::{LogEntry, LogRow, NO_OP_LABEL};
 use playground_text::{Locale, controls};
-use raft_playground::layout;
-use raft_playground::model::{LogEntry, LogRow, NO_OP_LABEL};
 use yew::prelude::*;
 
 /// The label widths that `logs.css` has rules for, in em, narrowest first.

@@ -13,7 +13,7 @@
 use std::cell::Cell;
 
 use gloo_timers::callback::Timeout;
-use raft_playground::model::LogRow;
+use playground_session::model::LogRow;
 use web_sys::Element;
 
 use super::SCROLLER;

@@ -19,9 +19,9 @@ pub(crate) mod table_key;
 
 use std::rc::Rc;
 
+use playground_session::model::table::{Omissions, StepBack, TableStyle, committed_columns};
+use playground_session::model::{Highlight, Layer, Layers, LogRow, Selection, ServerView, Target};
 use playground_text::{controls, logs};
-use raft_playground::model::table::{Omissions, StepBack, TableStyle, committed_columns};
-use raft_playground::model::{Highlight, Layer, Layers, LogRow, Selection, ServerView, Target};
 use yew::prelude::*;
 
 use crate::logs::columns::Columns;

@@ -1,8 +1,8 @@
 //! The pointers in the log table: labeled triangles below a row's cells, such as the leader's nextIndex for a follower.
 //! They match the look of `playground-picture/src/table/pointers.rs`.
 
+use playground_session::model::table::Pointer;
 use playground_text::{Locale, logs};
-use raft_playground::model::table::Pointer;
 use yew::prelude::*;
 
 /// Draws the marks below the cell at `index`, if any. Screen readers get the same facts from the row's heading.

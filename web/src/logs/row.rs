@@ -8,13 +8,13 @@
 //! Three kinds of emphasis have their own CSS classes: `asked` for the entry that the user has selected, `lit` for the
 //! column that the user points at, and `spot` or `spot-column` for what an author highlights.
 
-use playground_text::{Text, logs, picture, sequence};
-use raft_playground::model::table::{Omissions, Pointer, TableStyle};
-use raft_playground::model::{
+use playground_session::model::table::{Omissions, Pointer, TableStyle};
+use playground_session::model::{
     Comparison, Highlight, Layer, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target, prose,
 };
-use raft_playground::palette::term_class;
-use raft_playground::session::Action;
+use playground_session::palette::term_class;
+use playground_session::session::Action;
+use playground_text::{Text, logs, picture, sequence};
 use yew::prelude::*;
 
 use super::columns::Columns;

@@ -1,8 +1,8 @@
 //! A server's state machine, shown as key-value pairs at the end of its row in the log table.
 
+use playground_session::layout;
+use playground_session::model::LogRow;
 use playground_text::{Locale, logs};
-use raft_playground::layout;
-use raft_playground::model::LogRow;
 use yew::prelude::*;
 
 /// At most this many key-value pairs of a state machine are shown, and one in a narrow table.

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use playground_session::model::{Layer, Layers, LogRow};
 use playground_text::{Locale, picture};
-use raft_playground::model::{Layer, Layers, LogRow};
 use yew::prelude::*;
 
 pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> Html {

@@ -6,10 +6,10 @@
 
 mod request_form;
 
+use playground_session::model::exercise::ExerciseInput;
+use playground_session::model::practice::RowButton;
+use playground_session::session::Action;
 use playground_text::{Text, controls as words, details, practice};
-use raft_playground::model::exercise::ExerciseInput;
-use raft_playground::model::practice::RowButton;
-use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! The stage's notices: that the network or the disks are worse than normal, and that random faults are on.
 
+use playground_session::model::cluster::Degradation;
+use playground_session::model::random_faults::FaultCounts;
+use playground_session::session::Action;
 use playground_text::{Text, cluster as words};
-use raft_playground::model::cluster::Degradation;
-use raft_playground::model::random_faults::FaultCounts;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;

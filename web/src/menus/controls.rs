@@ -6,11 +6,11 @@
 
 use std::rc::Rc;
 
+use playground_session::layout;
+use playground_session::model::practice::{Practice, RowButton};
+use playground_session::model::{LinkView, Role, Scene, Selection};
+use playground_session::session::{Action, Command, NodeId};
 use playground_text::{Text, cluster, controls, help};
-use raft_playground::layout;
-use raft_playground::model::practice::{Practice, RowButton};
-use raft_playground::model::{LinkView, Role, Scene, Selection};
-use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
 
 use crate::ui::lesson_intent::LessonIntent;

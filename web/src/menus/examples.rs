@@ -6,10 +6,10 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use playground_session::model::example::{Chapter, Example};
+use playground_session::model::library::{Library, SearchHit};
+use playground_session::session::Action;
 use playground_text::{Lang, controls, examples as words, first_steps, practice, problems};
-use raft_playground::model::example::{Chapter, Example};
-use raft_playground::model::library::{Library, SearchHit};
-use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, HtmlInputElement};

@@ -6,8 +6,8 @@
 //! popover by its ID. Except for the main menu, the contents arrive as [`Part`]s, which re-render only when their own
 //! properties change.
 
+use playground_session::layout::{regular_polygon, tenths};
 use playground_text::{Text, cluster, controls, examples, rules, share as words};
-use raft_playground::layout::{regular_polygon, tenths};
 use yew::prelude::*;
 
 use crate::menus::controls::{LANGUAGE, LECTURE};

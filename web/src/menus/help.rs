@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use playground_session::session::Action;
 use playground_text::{Locale, Text, controls, first_steps, help};
-use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDialogElement};
 use yew::prelude::*;

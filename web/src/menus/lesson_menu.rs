@@ -6,9 +6,9 @@
 
 use std::rc::Rc;
 
+use playground_session::lesson::{Edit, Lesson, LessonProgress, Moment, NOTE_MAX, TITLE_MAX};
+use playground_session::model::library::Library;
 use playground_text::{Text, lesson as words, practice};
-use raft_playground::lesson::{Edit, Lesson, LessonProgress, Moment, NOTE_MAX, TITLE_MAX};
-use raft_playground::model::library::Library;
 use yew::prelude::*;
 
 use crate::menus::controls::POINTER;

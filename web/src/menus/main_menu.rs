@@ -1,8 +1,8 @@
 //! The main menu: ways to learn, the other menus, the page's appearance, and last the tools for teachers.
 
+use playground_session::model::example::{NEXT_PUZZLE, TOUR};
+use playground_session::session::{Action, TOUR_STEPS};
 use playground_text::{Text, clauses, cluster, controls, examples, lesson, practice, rules, share};
-use raft_playground::model::example::{NEXT_PUZZLE, TOUR};
-use raft_playground::session::{Action, TOUR_STEPS};
 use yew::prelude::*;
 
 use crate::menus::actions::close_menu;

@@ -8,9 +8,9 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use playground_session::model::menu::{MenuItem, MenuRow, ServerMenu};
+use playground_session::model::{Action, Selection};
 use playground_text::{practice, server, story};
-use raft_playground::model::menu::{MenuItem, MenuRow, ServerMenu};
-use raft_playground::model::{Action, Selection};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;

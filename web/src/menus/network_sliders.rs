@@ -2,8 +2,8 @@
 //!
 //! A *dial* is one such quantity. It offers a fixed list of values, and a *stop* is an index into that list.
 
-use raft_playground::model::network::Setting;
-use raft_playground::session::Action;
+use playground_session::model::network::Setting;
+use playground_session::session::Action;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The contents of the Partition menu: preset partitions, drawing a line, and picking the servers of one side.
 
+use playground_session::model::network::Preset;
+use playground_session::model::practice::RowButton;
+use playground_session::session::Action;
 use playground_text::{cluster, controls as words, story};
-use raft_playground::model::network::Preset;
-use raft_playground::model::practice::RowButton;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::menus::controls::RowState;

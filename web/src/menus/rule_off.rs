@@ -1,8 +1,8 @@
 //! The stage's notice about a disabled rule: what it takes for that to do harm, and the example that plays such a case.
 
+use playground_session::model::rules::harm_without;
+use playground_session::session::Rule;
 use playground_text::examples;
-use raft_playground::model::rules::harm_without;
-use raft_playground::session::Rule;
 use yew::prelude::*;
 
 use crate::ui::{Intent, Ui};

@@ -1,10 +1,10 @@
 //! The contents of the header's rules menu, which has a switch for each rule of Raft that can be turned off. The open
 //! puzzle can forbid the switches; see [`limited`].
 
+use playground_session::model::cluster::ClusterSettings;
+use playground_session::model::rules::{RULES, rule_texts};
+use playground_session::session::{Action, Command, Rule};
 use playground_text::{clauses, examples as example_words, rules};
-use raft_playground::model::cluster::ClusterSettings;
-use raft_playground::model::rules::{RULES, rule_texts};
-use raft_playground::session::{Action, Command, Rule};
 use yew::prelude::*;
 
 use crate::menus::settings_panel::Props;

@@ -10,11 +10,11 @@ mod servers;
 
 use std::rc::Rc;
 
+use playground_session::model::cluster::ClusterSettings;
+use playground_session::model::network::{Dial, Setting};
+use playground_session::model::practice::Practice;
+use playground_session::session::Action;
 use playground_text::{Text, cluster as words};
-use raft_playground::model::cluster::ClusterSettings;
-use raft_playground::model::network::{Dial, Setting};
-use raft_playground::model::practice::Practice;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::menus::network_sliders;

@@ -5,10 +5,10 @@
 
 use std::rc::Rc;
 
+use playground_session::model::Selection;
+use playground_session::model::zones::{ZoneFault, ZoneView};
+use playground_session::session::Action;
 use playground_text::{Text, zones as words};
-use raft_playground::model::Selection;
-use raft_playground::model::zones::{ZoneFault, ZoneView};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;

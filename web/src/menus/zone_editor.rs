@@ -7,9 +7,9 @@
 //! change handler reports it directly in the DOM. It writes the error into the editor's alert and removes the field's
 //! `data-accepted` attribute, which the style sheets test.
 
+use playground_session::model::zones::ZoneEdit;
+use playground_session::session::{Action, Zones};
 use playground_text::{Locale, zones as words};
-use raft_playground::model::zones::ZoneEdit;
-use raft_playground::session::{Action, Zones};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The article layout, for an embed that needs a panel beside its picture: for a task, a trace, the rules or the
 //! events. That panel is called the guide. Simpler embeds use the layout in `figure.rs`.
 
-use raft_playground::model::PartSet;
+use playground_session::model::PartSet;
 use yew::prelude::*;
 
 use super::{Page, parts};

@@ -8,9 +8,9 @@
 
 use std::rc::Rc;
 
+use playground_session::lesson::{Edit, HandIn, Lesson, LessonProgress, MOMENTS_MAX};
+use playground_session::model::example::OpenExample;
 use playground_text::{Lang, Text, lesson as words};
-use raft_playground::lesson::{Edit, HandIn, Lesson, LessonProgress, MOMENTS_MAX};
-use raft_playground::model::example::OpenExample;
 
 use crate::ui::storage::StorageItem;
 

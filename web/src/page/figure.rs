@@ -11,10 +11,10 @@
 //!
 //! A [`Part`] is a view function together with its properties. The default one renders nothing.
 
-use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::model::{Layer, PartSet};
-use raft_playground::picture::sequence::is_numbered_live;
-use raft_playground::view::narration;
+use playground_session::model::sequence_options::PictureKind;
+use playground_session::model::{Layer, PartSet};
+use playground_session::picture::sequence::is_numbered_live;
+use playground_session::view::narration;
 use yew::prelude::*;
 
 use super::{Page, parts};

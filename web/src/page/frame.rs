@@ -5,9 +5,9 @@
 //! enlarges everything in lecture mode.
 
 use js_sys::{Function, Promise, Reflect};
-use raft_playground::layout::Frame;
-use raft_playground::model::Scene;
-use raft_playground::picture::sequence::Heights;
+use playground_session::layout::Frame;
+use playground_session::model::Scene;
+use playground_session::picture::sequence::Heights;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};

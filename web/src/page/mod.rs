@@ -27,13 +27,13 @@ pub(crate) mod state;
 
 use std::rc::Rc;
 
+use playground_session::model::example::{ExampleKind, OpenExample};
+use playground_session::model::library::Library;
+use playground_session::model::sequence_options::PictureKind;
+use playground_session::model::{Layer, Layers, LinkView, PartSet, Scene, ServerView, Target};
+use playground_session::picture::Picture;
+use playground_session::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use playground_text::{Text, cluster, controls, examples as words, practice, trace as trace_words};
-use raft_playground::model::example::{ExampleKind, OpenExample};
-use raft_playground::model::library::Library;
-use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::model::{Layer, Layers, LinkView, PartSet, Scene, ServerView, Target};
-use raft_playground::picture::Picture;
-use raft_playground::session::{SPEED_STEPS, TRACE_SPEED_STEPS};
 use yew::prelude::*;
 
 use crate::guide::{first_steps, picture_switch, tabs, trace};

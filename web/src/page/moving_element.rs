@@ -5,10 +5,10 @@
 
 use std::fmt::Write as _;
 
+use playground_session::layout::share;
+use playground_session::model::Scene;
+use playground_session::picture::Picture;
 use playground_text::{Locale, controls};
-use raft_playground::layout::share;
-use raft_playground::model::Scene;
-use raft_playground::picture::Picture;
 use web_sys::Element;
 
 use crate::page::scrubbed_animation::{AnimationProgress, Keyframe, ScrubbedAnimation};

@@ -5,13 +5,13 @@
 use std::rc::Rc;
 
 use js_sys::Reflect;
+use playground_session::model::{Highlight, Layers, PartSet, Presentation};
+use playground_session::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
+use playground_session::view::{self};
 use playground_text::{Lang, ServerNames, Text, problems};
-use raft_playground::model::{Highlight, Layers, PartSet, Presentation};
-use raft_playground::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
-use raft_playground::view::{self};
 use wasm_bindgen::JsValue;
 
-pub(crate) use raft_playground::session::{parse_nodes, parse_seed, parse_writes};
+pub(crate) use playground_session::session::{parse_nodes, parse_seed, parse_writes};
 
 /// The element's attributes as a plain object. A missing property is a missing attribute.
 pub(crate) struct Attributes<'a>(pub(crate) &'a JsValue);

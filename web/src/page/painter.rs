@@ -14,8 +14,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use raft_playground::model::Scene;
-use raft_playground::picture::{Clock, Picture};
+use playground_session::model::Scene;
+use playground_session::picture::{Clock, Picture};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 

@@ -4,10 +4,10 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use raft_playground::lesson::{HandIn, LessonProgress};
-use raft_playground::model::clauses::{Clause, Lights};
-use raft_playground::model::details::Details;
-use raft_playground::model::{Scene, Sign};
+use playground_session::lesson::{HandIn, LessonProgress};
+use playground_session::model::clauses::{Clause, Lights};
+use playground_session::model::details::Details;
+use playground_session::model::{Scene, Sign};
 use web_sys::Element;
 
 use super::classroom::Classroom;

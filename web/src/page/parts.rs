@@ -10,10 +10,10 @@ pub(super) mod panels;
 
 use std::rc::Rc;
 
-use raft_playground::model::example::{ExampleKind, OpenExample};
-use raft_playground::model::table::{PointerKind, TableStyle};
-use raft_playground::model::{Layer, Layers, LogRow, PartSet};
-use raft_playground::view::{self};
+use playground_session::model::example::{ExampleKind, OpenExample};
+use playground_session::model::table::{PointerKind, TableStyle};
+use playground_session::model::{Layer, Layers, LogRow, PartSet};
+use playground_session::view::{self};
 
 use super::Page;
 use crate::guide::headline;

@@ -3,7 +3,7 @@
 //! The style sheets cannot see the scene, so these classes tell them the layout, the current modes, which button to
 //! highlight and which marks to hide.
 
-use raft_playground::model::Layer;
+use playground_session::model::Layer;
 use yew::prelude::*;
 
 use super::{Layout, Page, article, figure};

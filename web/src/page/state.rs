@@ -8,13 +8,13 @@
 //! *Parts* are the areas of the page, such as the ring and the logs, and `PartSet::ALL` means the whole page's layout.
 //! The *guide* is the panel with the tabs.
 
+use playground_session::layout::Frame;
+use playground_session::model::example::{ExampleKind, OpenExample};
+use playground_session::model::sequence_options::{PictureKind, StopLook};
+use playground_session::model::table::Omissions;
+use playground_session::model::{Layer, Layers, PartSet, Presentation, Scene};
+use playground_session::picture::Still;
 use playground_text::Lang;
-use raft_playground::layout::Frame;
-use raft_playground::model::example::{ExampleKind, OpenExample};
-use raft_playground::model::sequence_options::{PictureKind, StopLook};
-use raft_playground::model::table::Omissions;
-use raft_playground::model::{Layer, Layers, PartSet, Presentation, Scene};
-use raft_playground::picture::Still;
 use web_sys::Element;
 
 use super::frame;

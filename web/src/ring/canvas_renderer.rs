@@ -4,9 +4,9 @@
 //! draws once and then copies) before the first [`DisplayList`] that uses it.
 
 use js_sys::{Array, Float32Array};
-use raft_playground::layout::Point;
-use raft_playground::palette::Shade;
-use raft_playground::picture::Pen;
+use playground_session::layout::Point;
+use playground_session::palette::Shade;
+use playground_session::picture::Pen;
 use wasm_bindgen::prelude::*;
 use web_sys::OffscreenCanvas;
 

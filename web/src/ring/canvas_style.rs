@@ -1,8 +1,8 @@
 //! The ring canvas's size in pixels, and the colors that it gets from the style sheet.
 
-use raft_playground::layout::{Point, Rect, Ring};
-use raft_playground::palette::{Shade, shades};
-use raft_playground::picture::Pen;
+use playground_session::layout::{Point, Rect, Ring};
+use playground_session::palette::{Shade, shades};
+use playground_session::picture::Pen;
 use rustc_hash::FxHashMap;
 use web_sys::{Element, HtmlElement};
 

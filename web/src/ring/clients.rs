@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::{Rect, Ring};
+use playground_session::model::{AnswerView, ClientView, Selection};
+use playground_session::session::Action;
 use playground_text::{Locale, ring, story};
-use raft_playground::layout::{Rect, Ring};
-use raft_playground::model::{AnswerView, ClientView, Selection};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ring::shapes;

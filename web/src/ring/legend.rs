@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::tenths;
+use playground_session::model::{MessageKind, Scene, Sign};
+use playground_session::picture::{Sample, sample};
 use playground_text::Locale;
-use raft_playground::layout::tenths;
-use raft_playground::model::{MessageKind, Scene, Sign};
-use raft_playground::picture::{Sample, sample};
 use yew::prelude::*;
 
 use crate::ring::shapes;

@@ -10,11 +10,11 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::{Point, Ring, tenths};
+use playground_session::model::{LinkView, Selection};
+use playground_session::picture::{BarrierTarget, Picture};
+use playground_session::session::{Action, Command};
 use playground_text::{Locale, cluster};
-use raft_playground::layout::{Point, Ring, tenths};
-use raft_playground::model::{LinkView, Selection};
-use raft_playground::picture::{BarrierTarget, Picture};
-use raft_playground::session::{Action, Command};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -11,9 +11,9 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use raft_playground::layout::Point;
-use raft_playground::model::{MessageView, Selection};
-use raft_playground::session::{Action, Command, MessageId};
+use playground_session::layout::Point;
+use playground_session::model::{MessageView, Selection};
+use playground_session::session::{Action, Command, MessageId};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, Event, EventTarget, MouseEvent, PointerEvent, ShadowRoot};
 

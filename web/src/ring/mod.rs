@@ -1,7 +1,7 @@
 //! The ring, in three layers from bottom to top: the servers and their links, the canvas with everything that moves,
 //! and the labels. When something changes in one layer, the browser does not repaint the others.
 //!
-//! `raft_playground::picture` decides how everything looks. These modules add the interaction.
+//! `playground_session::picture` decides how everything looks. These modules add the interaction.
 
 pub(crate) mod canvas_renderer;
 mod canvas_style;
@@ -19,11 +19,11 @@ mod style_observer;
 
 use std::rc::Rc;
 
-use raft_playground::layout::{Point, Rect, Ring};
-use raft_playground::model::zones::{ZoneFault, ZoneView};
-use raft_playground::model::{Highlight, Layer, LinkView, Selection, ServerView};
-use raft_playground::picture::Picture;
-use raft_playground::session::Action;
+use playground_session::layout::{Point, Rect, Ring};
+use playground_session::model::zones::{ZoneFault, ZoneView};
+use playground_session::model::{Highlight, Layer, LinkView, Selection, ServerView};
+use playground_session::picture::Picture;
+use playground_session::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -5,10 +5,10 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::{Point, Ring, tenths};
+use playground_session::model::network;
+use playground_session::session::Action;
 use playground_text::{Locale, story};
-use raft_playground::layout::{Point, Ring, tenths};
-use raft_playground::model::network;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ring::{point_in, shapes};

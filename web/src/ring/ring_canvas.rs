@@ -15,9 +15,9 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use raft_playground::layout::Point;
-use raft_playground::model::{MessageView, Scene};
-use raft_playground::picture::{Clock, Flight, Mark, Picture};
+use playground_session::layout::Point;
+use playground_session::model::{MessageView, Scene};
+use playground_session::picture::{Clock, Flight, Mark, Picture};
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlCanvasElement};
 

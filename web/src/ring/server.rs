@@ -3,11 +3,11 @@
 //! The [`Picture`] supplies the shapes; this module adds the listeners, the hit areas and the texts for screen readers.
 //! A server is rendered in two layers, with the canvas of messages between them: [`view`] below and [`labels`] above.
 
+use playground_session::layout::tenths;
+use playground_session::model::{Layer, Layers, Membership, Role, Selection, ServerView, VoteState, prose};
+use playground_session::picture::{Picture, svg};
+use playground_session::session::Action;
 use playground_text::{Locale, Text, picture, ring as words};
-use raft_playground::layout::tenths;
-use raft_playground::model::{Layer, Layers, Membership, Role, Selection, ServerView, VoteState, prose};
-use raft_playground::picture::{Picture, svg};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ring::shapes;

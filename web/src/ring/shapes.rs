@@ -1,8 +1,8 @@
-//! Puts the picture's shapes into the document. `raft_playground::picture` decides how they look.
+//! Puts the picture's shapes into the document. `playground_session::picture` decides how they look.
 
-use raft_playground::layout::{Rect, tenths};
-use raft_playground::picture::Shape;
-use raft_playground::picture::svg::{self, Colors, Element};
+use playground_session::layout::{Rect, tenths};
+use playground_session::picture::Shape;
+use playground_session::picture::svg::{self, Colors, Element};
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 

@@ -5,8 +5,8 @@
 //! The bitmaps live in the renderer, which is written in JavaScript. This module sends it a [`Drawing`] for each new
 //! glyph and remembers the sprite's number. Glyphs are measured in the ring's layout units, and sprites in pixels.
 
-use raft_playground::layout::{FONT_FAMILY, Point, tenths};
-use raft_playground::picture::{Glyph, Label, Pen, Shape};
+use playground_session::layout::{FONT_FAMILY, Point, tenths};
+use playground_session::picture::{Glyph, Label, Pen, Shape};
 use rustc_hash::FxHashMap;
 use serde::Serialize;
 

@@ -6,10 +6,10 @@
 
 use std::rc::Rc;
 
+use playground_session::model::TimePanel;
+use playground_session::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
+use playground_session::session::Action;
 use playground_text::{Locale, Text, controls, story, time};
-use raft_playground::model::TimePanel;
-use raft_playground::model::branches::{Branch, Branches, Comparison, ServerRows, Values};
-use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -11,10 +11,10 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::{is_dense, tenths};
+use playground_session::model::{Lane, Mark, MarkKind, Role, Stretch};
+use playground_session::palette::term_class;
 use playground_text::{Locale, Text, controls, events, story, time};
-use raft_playground::layout::{is_dense, tenths};
-use raft_playground::model::{Lane, Mark, MarkKind, Role, Stretch};
-use raft_playground::palette::term_class;
 use yew::prelude::*;
 
 use crate::ring::server::role_class;

@@ -1,4 +1,4 @@
-//! Puts the sequence diagram into the document. `raft_playground::picture::sequence` decides how it looks.
+//! Puts the sequence diagram into the document. `playground_session::picture::sequence` decides how it looks.
 //!
 //! The diagram is two SVG elements: the *heads*, which name the lifelines, and the rows below them. The drawing arrives
 //! as a list of [`Part`]s (not the page's `ui::Part`). A part with a text becomes a row that can be focused; the other
@@ -7,14 +7,14 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::{Rect, tenths};
+use playground_session::model::example::Example;
+use playground_session::model::sequence::Sequence;
+use playground_session::model::sequence_options::StopLook;
+use playground_session::model::{Layers, Selection};
+use playground_session::picture::sequence::{HEADS_HEIGHT, Head, Part, Subject, Target, draw, is_numbered_live};
+use playground_session::session::Action;
 use playground_text::sequence as words;
-use raft_playground::layout::{Rect, tenths};
-use raft_playground::model::example::Example;
-use raft_playground::model::sequence::Sequence;
-use raft_playground::model::sequence_options::StopLook;
-use raft_playground::model::{Layers, Selection};
-use raft_playground::picture::sequence::{HEADS_HEIGHT, Head, Part, Subject, Target, draw, is_numbered_live};
-use raft_playground::session::Action;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 

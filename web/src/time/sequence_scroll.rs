@@ -1,7 +1,7 @@
 //! Scrolls the sequence diagram after a render: sideways to a new leader, to a newly selected row, or to the end after
 //! a new caption, a crash or a restart. Otherwise, the diagram stays where the reader has scrolled it.
 
-use raft_playground::model::Scene;
+use playground_session::model::Scene;
 use web_sys::Element;
 
 use crate::ui::dom;

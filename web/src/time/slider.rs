@@ -5,10 +5,10 @@
 
 use std::rc::Rc;
 
+use playground_session::layout::{self, mark_at, share, time_at};
+use playground_session::model::{Lane, Mark};
+use playground_session::session::Action;
 use playground_text::{Locale, controls};
-use raft_playground::layout::{self, mark_at, share, time_at};
-use raft_playground::model::{Lane, Mark};
-use raft_playground::session::Action;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -2,11 +2,11 @@
 //!
 //! The clock is rendered empty. The painter writes the time into it, so that playback needs no renders here.
 
-use playground_text::controls as words;
-use raft_playground::model::TimePanel;
-use raft_playground::session::{
+use playground_session::model::TimePanel;
+use playground_session::session::{
     Action, PACED_MILLI, pace_texts, slowdown_milli, speed_in_short, speed_step, speed_text,
 };
+use playground_text::controls as words;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use raft_playground::layout::{Frame, Point};
-use raft_playground::model::clauses::Clause;
-use raft_playground::model::sequence_options::PictureKind;
-use raft_playground::session::Action;
+use playground_session::layout::{Frame, Point};
+use playground_session::model::clauses::Clause;
+use playground_session::model::sequence_options::PictureKind;
+use playground_session::session::Action;
 use web_sys::Element;
 
 use super::lesson_intent::LessonIntent;

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::lesson::Edit;
+use playground_session::lesson::Edit;
 
 /// Variants refer to a lesson's moments by index.
 #[derive(Clone)]

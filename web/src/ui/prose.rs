@@ -1,7 +1,7 @@
 //! An author's text, with its code and the servers' names.
 
+use playground_session::model::prose::{Span, spans};
 use playground_text::Locale;
-use raft_playground::model::prose::{Span, spans};
 use yew::prelude::*;
 
 pub(crate) fn prose(text: &str, locale: Locale) -> Html {

@@ -8,8 +8,8 @@
 //! As in the option `--fields commit=commitIndex`, a *key* (`commit`) says what is wanted, and a *field*
 //! (`commitIndex`) says where the solution keeps it.
 
-use command_text::survey as texts;
 use raft_trace_check::describe::plain;
+use raft_trace_text::survey as texts;
 
 use crate::solution::survey::Guess;
 use crate::solution::{Lab, Part};

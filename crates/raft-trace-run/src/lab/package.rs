@@ -6,8 +6,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
+use raft_trace_text::lab_setup as texts;
 
 use crate::server::Error;
 
@@ -26,7 +26,8 @@ pub fn find_package(folder: &Path) -> Result<PathBuf, Error> {
         _ => folder,
     };
     let absolute = fs::read_dir(folder).and_then(|_| std::path::absolute(folder));
-    let absolute = absolute.map_err(|error| Error(command_text::files::cannot_read(display_path(folder), &error)))?;
+    let absolute =
+        absolute.map_err(|error| Error(raft_trace_text::files::cannot_read(display_path(folder), &error)))?;
 
     let constructors = nearby_constructors(&absolute);
     let mut packages: Vec<&Path> = constructors

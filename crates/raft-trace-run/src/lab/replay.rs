@@ -2,8 +2,8 @@
 //!
 //! A solution is a student's Raft, and a script is the list of faults and client requests under which it has failed.
 
-use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
+use raft_trace_text::lab_setup as texts;
 
 use super::Lab;
 use crate::cluster::{RunningCluster, Subject};

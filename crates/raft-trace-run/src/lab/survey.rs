@@ -4,7 +4,7 @@
 //! and snapshots (D). In the first run all messages are lost, so the servers keep timing out. The second run exercises
 //! each part, and the Go side guesses from it which fields hold the log and the commit index.
 
-use command_text::survey as texts;
+use raft_trace_text::survey as texts;
 
 use super::introduction::why_next_part_is_untested;
 use crate::cluster::{RunningCluster, ServerCall, Subject};

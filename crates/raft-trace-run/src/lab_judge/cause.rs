@@ -3,10 +3,10 @@
 //! The failure is replayed with a *journal*, which records the line behind each write to a field of the student's Raft.
 //! If that proves a bug, the report names it as a `Cause`. Otherwise a `BlindSpot` says what could not be observed.
 
-use command_text::lab_causes as texts;
 use playground_text::{Text, trace as words};
 use raft_core::Rule;
 use raft_trace_report::cause_text;
+use raft_trace_text::lab_causes as texts;
 
 /// A bug in a student's Raft, named after what the faulty line was seen to do. In the names, "match", "commit" and
 /// "applied" stand for the paper's `matchIndex`, `commitIndex` and `lastApplied`.
@@ -100,13 +100,13 @@ impl Cause {
         let text = match self {
             Cause::Breaks(rule) => return cause_text(&raft_trace_check::Cause::of(*rule)),
             Cause::Traced(text, rule) => {
-                let rule = rule.map(|rule| command_text::report::rule(rule.id()));
+                let rule = rule.map(|rule| raft_trace_text::report::rule(rule.id()));
                 return checker_wording(text.clone()) + &rule.unwrap_or_default();
             }
             Cause::ClearedVote => return checker_wording(words::blame_cleared_vote()),
             Cause::MatchTooHigh => return checker_wording(words::blame_match_too_high()),
             Cause::StaleReply => return checker_wording(words::blame_stale_reply()),
-            Cause::WrongPreviousTerm => command_text::stalls::wrong_previous_term(),
+            Cause::WrongPreviousTerm => raft_trace_text::stalls::wrong_previous_term(),
             Cause::VoteWithOldTerm => texts::vote_with_old_term(),
             Cause::MatchNotReset => texts::match_not_reset(),
             Cause::LoweredTerm => texts::lowered_term(),

@@ -6,9 +6,9 @@
 //! Only a broken guarantee counts. A mistake that breaks none can be a correct solution's habit, such as accepting
 //! every heartbeat.
 
-use command_text::language::shown as localize;
 use raft_trace_check::{Guarantee, Violation, describe, diagnose};
 use raft_trace_report::names;
+use raft_trace_text::language::shown as localize;
 
 use super::detectors::{Clues, prove};
 use super::explanation::{EarlierViolation, Explanation};

@@ -3,8 +3,8 @@
 //! A `Place` is a line of the student's code with a sentence about what happened there. The `Outline` holds the source
 //! from which places are quoted.
 
-use command_text::{lab_causes, lab_code as texts};
 use raft_trace_report::conclusion;
+use raft_trace_text::{lab_causes, lab_code as texts};
 
 use super::cause::{BlindSpot, Cause};
 use crate::finding::timed;

@@ -12,10 +12,10 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use command_text::lab_code as texts;
 use raft_trace_check::internal::{Scope, find_mistake};
 use raft_trace_check::{Change, Fact, Flight, History, MessageKind, Mistake, Role, Server, ServerId, Step};
 use raft_trace_report::names;
+use raft_trace_text::lab_code as texts;
 
 use crate::solution::harm::Harm;
 use crate::solution::journal::{Field, MessageField, Write};

@@ -1,7 +1,7 @@
 //! Says when a failure needs a fault or a check that the course's tests lack, so that a student knows why those tests
 //! pass.
 
-use command_text::lab_verdict as texts;
+use raft_trace_text::lab_verdict as texts;
 
 use crate::script::{FaultScript, StepAction};
 use crate::solution::harm::{Harm, HarmKind};

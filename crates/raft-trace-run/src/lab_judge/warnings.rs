@@ -8,8 +8,8 @@
 //! fields. A violation that rests on them is only as certain as the guess, and its headline says so. An `Inquiry` gives
 //! access to the run's trace and to its *journal*, which records the line behind each write to a field.
 
-use command_text::{lab_setup, lab_verdict as texts};
 use raft_trace_check::{Fact, Guarantee, Mistake, Violation};
+use raft_trace_text::{lab_setup, lab_verdict as texts};
 
 use super::explanation::Explanation;
 use super::failures::{stalls, violations};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use command_text::servers as texts;
+use raft_trace_text::servers as texts;
 
 use crate::server::{Answer, Failure, Input, Server};
 

@@ -6,8 +6,8 @@
 
 use std::fmt;
 
-use command_text::search as texts;
 use raft_trace_check::describe::grouped;
+use raft_trace_text::search as texts;
 
 use super::story;
 use crate::finding::Finding;

@@ -5,7 +5,7 @@
 
 use std::cmp::Reverse;
 
-use command_text::story as texts;
+use raft_trace_text::story as texts;
 
 use crate::finding::timed;
 use crate::lab_judge::stricter;

@@ -7,8 +7,8 @@ use std::process::{Command, Stdio};
 use std::sync::Arc;
 use std::{env, fs, io};
 
-use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
+use raft_trace_text::lab_setup as texts;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 

@@ -10,8 +10,8 @@
 use std::cmp::Reverse;
 use std::iter::successors;
 
-use command_text::deadlock as texts;
 use raft_trace_check::describe::plain;
+use raft_trace_text::deadlock as texts;
 use serde::Deserialize;
 
 use super::place::Place;

@@ -5,8 +5,8 @@
 //! There are two courses: MIT's 6.5840 and TinyKV. In 6.5840, `Start` proposes a command and returns its future index,
 //! and committed entries are sent on the channel `applyCh`. TinyKV returns them in a `Ready` instead.
 
-use command_text::{deliveries, harm as texts, lab_setup};
 use raft_trace_check::describe::plain;
+use raft_trace_text::{deliveries, harm as texts, lab_setup};
 use serde::Deserialize;
 
 use super::place::{Focus, Place};
@@ -166,7 +166,7 @@ impl Harm {
                 let [method, passed_type, expected_type] = [0, 1, 2].map(detail);
                 texts::wrong_arguments(server, passed_type, method, expected_type)
             }
-            HarmKind::Unfinished => command_text::survey::no_raw_node().to_owned(),
+            HarmKind::Unfinished => raft_trace_text::survey::no_raw_node().to_owned(),
             HarmKind::Members => texts::on_server(server, texts::ignores_conf_state()),
             HarmKind::Ready => texts::always_ready(server),
             HarmKind::Unstable => {

@@ -1,8 +1,8 @@
 //! A limit is a reason why our tools cannot test a student's Raft (the solution), even though it may be valid Go.
 //! The Go side reports limits as JSON, while building or running. They are shown as errors, never as Raft bugs.
 
-use command_text::lab_setup as texts;
 use raft_trace_check::describe::plain;
+use raft_trace_text::lab_setup as texts;
 use serde::Deserialize;
 
 /// Mirrors `limit` in `lab/builder/main.go` and `lab/sim/limits.go`.

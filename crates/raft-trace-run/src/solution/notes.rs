@@ -1,7 +1,7 @@
 //! Warnings about a student's Raft: mistakes that the Go test harness has noticed, but that did not fail the run.
 
-use command_text::{harm as harm_texts, lab_verdict as texts};
 use raft_trace_check::describe::plain;
+use raft_trace_text::{harm as harm_texts, lab_verdict as texts};
 use serde::Deserialize;
 
 use super::place::Place;

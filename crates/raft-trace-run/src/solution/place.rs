@@ -3,7 +3,7 @@
 //! The innermost function is often not the one to show. If `AppendEntries` calls a one-line `setTerm`, the decision was
 //! made in `AppendEntries`. A `Focus` is the rule for skipping such helpers.
 
-use command_text::lab_code as texts;
+use raft_trace_text::lab_code as texts;
 
 use super::journal::Write;
 use super::source::{Frame, Outline, chain};

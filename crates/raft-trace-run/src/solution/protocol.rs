@@ -25,7 +25,7 @@ use std::fmt::{self, Write as _};
 use std::process::Command;
 use std::sync::Arc;
 
-use command_text::lab_setup as texts;
+use raft_trace_text::lab_setup as texts;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};

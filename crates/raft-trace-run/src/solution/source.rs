@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
-use command_text::lab_code as texts;
-use command_text::lab_setup;
 use raft_trace_check::describe::plain;
+use raft_trace_text::lab_code as texts;
+use raft_trace_text::lab_setup;
 use serde::Deserialize;
 
 /// A statement's conditions come before it, so a quote has more lines above than below.

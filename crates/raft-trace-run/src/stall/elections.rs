@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use command_text::stalls as texts;
 use raft_trace_check::{Change, History, Message, MessageKind, Role, Server, ServerId, State, Vote};
+use raft_trace_text::stalls as texts;
 
 use super::{Evidence, REPEATS_MIN, Suspect};
 

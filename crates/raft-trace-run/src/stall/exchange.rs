@@ -7,9 +7,9 @@
 
 use std::collections::BTreeMap;
 
-use command_text::stalls as texts;
 use raft_trace_check::describe::grouped;
 use raft_trace_check::{Flight, History, Message, MessageKind, ServerId};
+use raft_trace_text::stalls as texts;
 
 use super::REPEATS_MIN;
 use crate::finding::timed;

@@ -7,8 +7,8 @@
 //!
 //! An *event* is an index into the trace's events. A [`Flight`] is a message with the events that sent and ended it.
 
-use command_text::stalls as texts;
 use raft_trace_check::{Flight, History, Message, MessageKind, ServerId, State};
+use raft_trace_text::stalls as texts;
 
 use super::{Evidence, Exchange, REPEATS_MIN, Suspect};
 

@@ -9,8 +9,8 @@
 
 use std::collections::BTreeMap;
 
-use command_text::stalls as texts;
 use raft_trace_check::{Flight, History, MessageKind, Role, ServerId, State};
+use raft_trace_text::stalls as texts;
 
 use super::{Evidence, REPEATS_MIN, Suspect};
 

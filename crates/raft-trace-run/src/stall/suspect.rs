@@ -1,6 +1,6 @@
 //! The bugs that can keep a cluster from recovering.
 
-use command_text::stalls as texts;
+use raft_trace_text::stalls as texts;
 
 /// A bug that fits some [`Evidence`](super::Evidence).
 #[derive(Clone, Copy, PartialEq)]

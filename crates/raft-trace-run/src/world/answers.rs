@@ -1,9 +1,9 @@
 //! Inspects a server's answer before it takes effect. An answer can name a server that does not exist, show that the
 //! server campaigns endlessly, or reveal a habit that helps to explain a later failure.
 
-use command_text::servers as texts;
 use raft_trace_check::Role;
 use raft_trace_check::describe::grouped;
+use raft_trace_text::servers as texts;
 use serde_json::Value;
 
 use super::{Halt, VirtualWorld};
@@ -32,7 +32,7 @@ impl VirtualWorld<'_, '_> {
         }
 
         let rounded_timeout_us = self.script.timeout_us / 1_000 * 1_000;
-        let text = command_text::recovery::endless_elections(
+        let text = raft_trace_text::recovery::endless_elections(
             name(server),
             grouped(CAMPAIGNS_MAX),
             self.now_us,
@@ -41,7 +41,7 @@ impl VirtualWorld<'_, '_> {
         Err(Halt::Flood {
             server,
             text,
-            cause: Some(command_text::recovery::restless()),
+            cause: Some(raft_trace_text::recovery::restless()),
         })
     }
 

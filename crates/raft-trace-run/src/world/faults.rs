@@ -4,8 +4,8 @@
 //! line to the story, the list of faults and requests in the user's report. Each line knows when its fault ends, so
 //! that a shortened report can keep the faults that end last.
 
-use command_text::story as texts;
 use raft_trace_check::Role;
+use raft_trace_text::story as texts;
 use serde_json::Value;
 
 use super::hosts::{HostTask, SendDelay};

@@ -13,8 +13,8 @@
 
 use std::collections::VecDeque;
 
-use command_text::servers as texts;
 use raft_trace_check::Role;
+use raft_trace_text::servers as texts;
 use serde_json::Value;
 
 use super::link::Link;

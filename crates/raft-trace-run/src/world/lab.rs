@@ -3,8 +3,8 @@
 
 use std::borrow::Cow;
 
-use command_text::story as texts;
 use raft_trace_check::Role;
+use raft_trace_text::story as texts;
 use serde_json::Value;
 
 use super::hosts::HostTask;

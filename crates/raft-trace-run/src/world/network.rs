@@ -3,8 +3,8 @@
 //! A message's fate is drawn when it is sent. Even a lost message travels as a packet, and is dropped when it arrives.
 //! That is also when a cut link or a crashed receiver takes effect.
 
-use command_text::recovery as texts;
 use raft_trace_check::describe::grouped;
+use raft_trace_text::recovery as texts;
 use serde_json::Value;
 
 use super::hosts::{Envelope, HostTask};

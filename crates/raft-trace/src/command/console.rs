@@ -5,11 +5,11 @@ use std::path::Path;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use command_text::language::shown;
-use command_text::{files, search as texts};
 use playground_text::trace as words;
 use raft_trace::describe::plain;
 use raft_trace_check::internal::TooLarge;
+use raft_trace_text::language::shown;
+use raft_trace_text::{files, search as texts};
 
 /// The time between two lines of progress outside a terminal, such as in the log of a CI job.
 const LOG_INTERVAL: Duration = Duration::from_secs(10);

@@ -7,8 +7,8 @@ use std::fs;
 use std::path::Path;
 
 use clap::ArgMatches;
-use command_text::files as texts;
 use raft_trace::link;
+use raft_trace_text::files as texts;
 
 use super::console::file_name;
 use super::html::{HtmlReport, escape, is_same_file};

@@ -7,9 +7,9 @@ use std::time::Duration;
 
 use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgAction, Command, value_parser};
-use command_text::flags as texts;
 use raft_trace::run::Fault;
 use raft_trace::run::lab::{FIELDS, OPTIONAL_FAULTS, Part};
+use raft_trace_text::flags as texts;
 
 use super::{lab, locale, page, run};
 

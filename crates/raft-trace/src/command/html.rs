@@ -4,8 +4,8 @@ use std::fs;
 use std::path::{self, Path, PathBuf};
 
 use clap::ArgMatches;
-use command_text::{files as texts, language};
 use raft_trace::link;
+use raft_trace_text::{files as texts, language};
 
 use super::console::{cannot_read, file_name};
 use super::page;

@@ -10,10 +10,10 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use clap::ArgMatches;
-use command_text::lab_setup as texts;
 use raft_trace::describe::grouped;
 use raft_trace::run::lab::{Lab, LabOptions, OPTIONAL_FAULTS, find_package};
 use raft_trace::run::{Outcome, Totals};
+use raft_trace_text::lab_setup as texts;
 
 use super::CommandResult;
 use super::console::{file_name, say};

@@ -3,8 +3,8 @@
 use std::env;
 use std::ffi::OsString;
 
-use command_text::language;
 use playground_text::Lang;
+use raft_trace_text::language;
 
 /// The values of `--lang`.
 pub(super) fn tags() -> [&'static str; Lang::ALL.len()] {

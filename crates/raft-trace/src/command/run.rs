@@ -8,8 +8,8 @@ use std::fs;
 use std::time::Duration;
 
 use clap::ArgMatches;
-use command_text::search as texts;
 use raft_trace::run::{Maelstrom, Outcome, Program, Server};
+use raft_trace_text::search as texts;
 
 use self::first_node::FirstNode;
 use super::{CommandResult, search};

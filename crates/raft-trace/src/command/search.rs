@@ -15,9 +15,9 @@ use std::{fs, thread};
 
 use clap::ArgMatches;
 use clap::parser::ValueSource;
-use command_text::{lab_setup, search as texts};
 use raft_trace::describe::grouped;
 use raft_trace::run::{Fault, Found, Options, Outcome, Program, Progress, Search, Totals, Warned};
+use raft_trace_text::{lab_setup, search as texts};
 
 use super::CommandResult;
 use super::console::{Status, file_name, say};

@@ -6,7 +6,7 @@ use crate::metadata::Metadata;
 
 /// A package, another that must never be compiled into it, even indirectly, and why. Cargo itself rejects cycles.
 const NEVER_IN: &[(&str, &str, &str)] = &[
-    ("web", "command-text", "visitors would download the command's texts"),
+    ("web", "raft-trace-text", "visitors would download the command's texts"),
     ("web", "raft-experiments", "the experiments are a separate download"),
     (
         "playground-picture",
@@ -21,7 +21,7 @@ const LIBRARIES: &[&str] = &[
     "raft-core",
     "raft-sim",
     "raft-scenario",
-    "raft-playground",
+    "playground-session",
     "raft-trace-check",
     "raft-trace-report",
     "raft-trace-run",
@@ -102,7 +102,9 @@ mod tests {
             metadata.packages.push(Package {
                 id: user.to_owned(),
                 name: user.to_owned(),
-                is_ours: user.starts_with("raft-") || ["web", "xtask"].contains(&user),
+                is_ours: user.starts_with("raft-")
+                    || user.starts_with("playground-")
+                    || ["web", "xtask"].contains(&user),
                 dependencies: dependencies.collect(),
                 ..Package::default()
             });
@@ -139,8 +141,8 @@ mod tests {
     fn allowed_dependencies_are_accepted() {
         check(
             &[
-                "web: raft-playground, getrandom",
-                "raft-playground: raft-sim, raft-core",
+                "web: playground-session, getrandom",
+                "playground-session: raft-sim, raft-core",
                 "raft-evidence: raft-sim, raft-core, rand",
                 "raft-sim: raft-core, proptest*",
                 "raft-core:",
@@ -157,10 +159,14 @@ mod tests {
     #[test]
     fn forbidden_dependencies_are_reported() {
         check(
-            &["web: raft-playground", "raft-playground: command-text", "command-text:"],
-            &["`command-text` must not be compiled into `web`"],
+            &[
+                "web: playground-session",
+                "playground-session: raft-trace-text",
+                "raft-trace-text:",
+            ],
+            &["`raft-trace-text` must not be compiled into `web`"],
         );
-        check(&["web: command-text*", "command-text:"], &[]);
+        check(&["web: raft-trace-text*", "raft-trace-text:"], &[]);
     }
 
     #[test]

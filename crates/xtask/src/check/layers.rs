@@ -11,7 +11,7 @@ use crate::process;
 /// A crate, and its modules from the lowest layer up.
 const CRATES: &[(&str, &[&str])] = &[
     (
-        "crates/raft-playground/src",
+        "crates/playground-session/src",
         &["director", "session", "lesson", "trace", "clip"],
     ),
     (

@@ -19,7 +19,7 @@ const SKIPPED: &[&str] = &[".git", "target", "dist", "node_modules", "results", 
 const COLUMNS_MAX: usize = 120;
 
 /// These keep each text's English and Chinese templates on one line, however long.
-const TEXT_CATALOGS: [&str; 2] = ["crates/playground-text/src", "crates/command-text/src"];
+const TEXT_CATALOGS: [&str; 2] = ["crates/playground-text/src", "crates/raft-trace-text/src"];
 
 pub(super) fn problems() -> Result<Vec<String>, String> {
     let root = process::root();
@@ -145,7 +145,7 @@ mod tests {
         assert_eq!(problems("src/log.rs"), ["src/log.rs:2: is longer than 120 columns"]);
         assert_eq!(problems("crates/playground-text/tests/usage.rs").len(), 1);
         assert!(problems("crates/playground-text/src/story.rs").is_empty());
-        assert!(problems("crates/command-text/src/report.rs").is_empty());
+        assert!(problems("crates/raft-trace-text/src/report.rs").is_empty());
     }
 
     #[test]

@@ -10,7 +10,7 @@ use crate::process::{self, TaskResult};
 pub(crate) fn write(profile: Profile, helpers: &Helpers) -> TaskResult {
     let folder = folder(profile);
     // They read no files: all their inputs are compiled in.
-    let writers = [helpers.path("text-tables")?, helpers.path("page-assets")?];
+    let writers = [helpers.path("text-tables")?, helpers.path("playground-assets")?];
     stamp::refresh(&folder, &writers, || {
         let run = |writer| process::run(process::program(writer).arg(&folder));
         writers.iter().try_for_each(run)

@@ -9,7 +9,7 @@ use crate::process::{self, TaskResult};
 use crate::{files, notices};
 
 /// The packages that the page loads on first use, as programs of their own.
-const SMALL_PROGRAMS: [&str; 2] = ["raft-experiments", "guess-encoding"];
+const SMALL_PROGRAMS: [&str; 2] = ["raft-experiments", "playground-encoding"];
 
 /// `environment` is what the main program was compiled with, so that the small ones can reuse its core and simulator.
 pub(crate) fn compile_small_programs(profile: Profile, environment: &[Variable]) -> Result<Vec<PathBuf>, String> {

@@ -5,16 +5,16 @@ use std::path::PathBuf;
 use crate::artifacts::Artifacts;
 use crate::native::tool_cargo;
 
-const FOR_ASSETS: &str = "--bin page-assets --example text-tables";
+const FOR_ASSETS: &str = "--bin playground-assets --example text-tables";
 
 pub(crate) struct Helpers(Artifacts);
 
 impl Helpers {
     pub(super) fn build() -> Result<Helpers, String> {
-        Artifacts::build(tool_cargo("build", &format!("{FOR_ASSETS} --bin page-bindings"))).map(Helpers)
+        Artifacts::build(tool_cargo("build", &format!("{FOR_ASSETS} --bin playground-bindings"))).map(Helpers)
     }
 
-    /// Leaves out `page-bindings`, which Trunk doesn't need.
+    /// Leaves out `playground-bindings`, which Trunk doesn't need.
     pub(crate) fn build_for_assets() -> Result<Helpers, String> {
         Artifacts::build(tool_cargo("build", FOR_ASSETS)).map(Helpers)
     }

@@ -24,7 +24,7 @@ pub(super) fn compile(profile: Profile) -> Result<PathBuf, String> {
 /// and the script that starts it, `web.js`.
 pub(super) fn bind(profile: Profile, compiled: &Path, helpers: &Helpers) -> Result<Files, String> {
     let folder = profile.folder().join("program");
-    let bindgen = helpers.path("page-bindings")?;
+    let bindgen = helpers.path("playground-bindings")?;
     // The lock file is an input because it pins the version of wasm-opt.
     let inputs = [
         compiled.to_owned(),

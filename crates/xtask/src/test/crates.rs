@@ -58,7 +58,7 @@ pub(super) fn test_with(toolchain: &Toolchain, sample: Option<&[&str]>) -> TaskR
 
 /// `cargo test` for every crate that no other selection has, so that a new crate's tests cannot be forgotten.
 fn test_of_other_crates(words: &str) -> Command {
-    let excluded = PAGE_CRATES.iter().chain(&["xtask", "web", "page-bindings"]);
+    let excluded = PAGE_CRATES.iter().chain(&["xtask", "web", "playground-bindings"]);
     let options: String = excluded.map(|name| format!(" --exclude {name}")).collect();
     native::cargo_test(&format!("--workspace{options} {words}"))
 }

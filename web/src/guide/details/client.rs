@@ -1,7 +1,7 @@
 //! A client's details: its pending request, and its recent requests and answers, each with a button that seeks to it.
 
+use playground_session::model::details::ClientDetails;
 use playground_text::{details as words, ring, story};
-use raft_playground::model::details::ClientDetails;
 use yew::prelude::*;
 
 use super::Props;

@@ -1,10 +1,10 @@
 //! A log entry's details: which servers have it, and whether it is committed.
 
+use playground_session::model::Selection;
+use playground_session::model::details::EntryDetails;
+use playground_session::palette::term_class;
+use playground_session::session::Action;
 use playground_text::{Text, controls, logs, story, write};
-use raft_playground::model::Selection;
-use raft_playground::model::details::EntryDetails;
-use raft_playground::palette::term_class;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::{Props, link_button, why_button};

@@ -1,8 +1,8 @@
 //! An event and its causes, each with a button that seeks to it.
 
+use playground_session::model::details::{EventDetails, RootCause};
+use playground_session::session::Action;
 use playground_text::{controls, events};
-use raft_playground::model::details::{EventDetails, RootCause};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::Props;

@@ -1,8 +1,8 @@
 //! The link between two servers: which directions are cut, and its network settings.
 
+use playground_session::model::details::LinkDetails;
+use playground_session::session::{Action, Command, NodeId};
 use playground_text::{cluster, details as words};
-use raft_playground::model::details::LinkDetails;
-use raft_playground::session::{Action, Command, NodeId};
 use yew::prelude::*;
 
 use super::Props;

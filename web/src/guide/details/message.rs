@@ -1,9 +1,9 @@
 //! A message in flight: its fields, the actions on it, and buttons for the other messages.
 
+use playground_session::model::details::MessageDetails;
+use playground_session::model::{Actor, MessageKind, MessageView, Selection, Sign};
+use playground_session::session::{Action, Command, MessageId};
 use playground_text::{Locale, Text, controls, details as words};
-use raft_playground::model::details::MessageDetails;
-use raft_playground::model::{Actor, MessageKind, MessageView, Selection, Sign};
-use raft_playground::session::{Action, Command, MessageId};
 use yew::prelude::*;
 
 use super::Props;

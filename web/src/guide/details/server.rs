@@ -1,9 +1,9 @@
 //! A server: its role diagram, its state, and the button that opens its menu.
 
+use playground_session::model::details::{Field, FieldName, FieldSection, ServerDetails};
+use playground_session::model::{Role, Sign};
+use playground_session::session::Action;
 use playground_text::{Locale, controls, logs, ring, server as words, story};
-use raft_playground::model::details::{Field, FieldName, FieldSection, ServerDetails};
-use raft_playground::model::{Role, Sign};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::Props;

@@ -1,9 +1,9 @@
 //! The stages of a write, from the request to the answer, each with a button that seeks to it.
 
+use playground_session::model::Selection;
+use playground_session::model::details::{WriteDetails, WriteOutcome, WriteStage};
+use playground_session::session::Action;
 use playground_text::{controls, situations, write};
-use raft_playground::model::Selection;
-use raft_playground::model::details::{WriteDetails, WriteOutcome, WriteStage};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::Props;

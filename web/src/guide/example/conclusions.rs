@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
+use playground_session::model::example::Example;
+use playground_session::session::Action;
 use playground_text::{Locale, Text, examples as words};
-use raft_playground::model::example::Example;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::Props;

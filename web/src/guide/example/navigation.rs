@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
+use playground_session::model::example::{Example, TOUR};
+use playground_session::session::Action;
 use playground_text::{Text, examples as words, lesson};
-use raft_playground::model::example::{Example, TOUR};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::{Props, back_button, button, skip_or_replay_button, would_skip};

@@ -2,12 +2,12 @@
 //!
 //! It is not a `<form>`, which a sandboxed frame could not submit.
 
+use playground_session::layout;
+use playground_session::model::Role;
+use playground_session::model::menu::request_draft::{Field, RequestDraft};
+use playground_session::model::practice::RowButton;
+use playground_session::session::Action;
 use playground_text::{Text, controls as words, server};
-use raft_playground::layout;
-use raft_playground::model::Role;
-use raft_playground::model::menu::request_draft::{Field, RequestDraft};
-use raft_playground::model::practice::RowButton;
-use raft_playground::session::Action;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

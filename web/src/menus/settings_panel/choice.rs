@@ -1,7 +1,7 @@
 //! A row of the Cluster menu: a setting's name, and one button for each of its values.
 
+use playground_session::session::Action;
 use playground_text::Text;
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use crate::ui::Ui;

@@ -1,8 +1,8 @@
 //! The Raft tab: the options of the running cluster, and the timeout and snapshots of a new one.
 
+use playground_session::model::cluster::{ELECTION_TIMEOUTS_MS, SNAPSHOTS, Switch};
+use playground_session::session::Action;
 use playground_text::{Text, cluster as words, zones};
-use raft_playground::model::cluster::{ELECTION_TIMEOUTS_MS, SNAPSHOTS, Switch};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::{Props, choice};

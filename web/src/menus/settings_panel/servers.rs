@@ -1,12 +1,12 @@
 //! The Servers tab: membership changes, and the size, zones and workload of a new cluster.
 
+use playground_session::layout::SERVERS_MAX;
+use playground_session::model::Selection;
+use playground_session::model::cluster::{ClusterSettings, MemberChanges, WRITES};
+use playground_session::model::menu::MenuItem;
+use playground_session::model::zones::{LAYOUTS, ZoneEdit};
+use playground_session::session::Action;
 use playground_text::{Text, cluster as words, server, story, zones};
-use raft_playground::layout::SERVERS_MAX;
-use raft_playground::model::Selection;
-use raft_playground::model::cluster::{ClusterSettings, MemberChanges, WRITES};
-use raft_playground::model::menu::MenuItem;
-use raft_playground::model::zones::{LAYOUTS, ZoneEdit};
-use raft_playground::session::Action;
 use yew::prelude::*;
 
 use super::{Props, choice};

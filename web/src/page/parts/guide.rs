@@ -2,12 +2,12 @@
 //!
 //! Each function pairs a view with the data that it shows, as a [`Part`]. `None` means that the part is hidden.
 
-use raft_playground::lesson::{HandIn, LessonProgress};
-use raft_playground::model::example::OpenExample;
-use raft_playground::model::exercise::Hint;
-use raft_playground::model::practice::Attempt;
-use raft_playground::model::{PartSet, Role, Scene, ServerView};
-use raft_playground::view::narration;
+use playground_session::lesson::{HandIn, LessonProgress};
+use playground_session::model::example::OpenExample;
+use playground_session::model::exercise::Hint;
+use playground_session::model::practice::Attempt;
+use playground_session::model::{PartSet, Role, Scene, ServerView};
+use playground_session::view::narration;
 
 use super::Page;
 use crate::guide::subtitle::Line;

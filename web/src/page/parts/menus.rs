@@ -4,9 +4,9 @@
 
 use std::rc::Rc;
 
-use raft_playground::model::PartSet;
-use raft_playground::model::example::{ExampleKind, OpenExample};
-use raft_playground::model::practice::AttemptResult;
+use playground_session::model::PartSet;
+use playground_session::model::example::{ExampleKind, OpenExample};
+use playground_session::model::practice::AttemptResult;
 
 use super::Page;
 use super::guide::read_solved_puzzles;

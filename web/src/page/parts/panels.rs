@@ -3,8 +3,8 @@
 //!
 //! Each function pairs a view with the data that it shows, as a [`Part`]. `None` means that the part is hidden.
 
-use raft_playground::model::details::Details;
-use raft_playground::model::{PartSet, Selection};
+use playground_session::model::details::Details;
+use playground_session::model::{PartSet, Selection};
 
 use super::Page;
 use crate::guide::panel_focus::has_details;

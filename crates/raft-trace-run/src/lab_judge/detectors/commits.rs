@@ -13,9 +13,9 @@
 
 use std::ops::RangeInclusive;
 
-use command_text::lab_code as texts;
 use raft_core::Rule;
 use raft_trace_check::{Change, Fact, Flight, Guarantee, MessageKind, Role, ServerId, Violation};
+use raft_trace_text::lab_code as texts;
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;

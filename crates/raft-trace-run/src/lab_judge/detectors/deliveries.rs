@@ -10,7 +10,7 @@
 //! with `is_first` holds the field's initial value after a start. A detector returns a `Proof`, which names the line at
 //! fault, or `None` as soon as a fact is unknown or does not fit.
 
-use command_text::{deliveries as texts, lab_code};
+use raft_trace_text::{deliveries as texts, lab_code};
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;

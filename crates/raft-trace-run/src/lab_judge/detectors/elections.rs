@@ -11,10 +11,10 @@
 
 use std::collections::BTreeSet;
 
-use command_text::lab_code as texts;
 use raft_core::Rule;
 use raft_trace_check::internal::{has_led, indexes};
 use raft_trace_check::{Change, Fact, Flight, MessageKind, Role, Step};
+use raft_trace_text::lab_code as texts;
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;

@@ -3,7 +3,7 @@
 //! Each detector examines a deadlock in a student's Raft, and returns a `Proof`, which names the line at fault, or
 //! `None` if its bug does not fit.
 
-use command_text::deadlock as texts;
+use raft_trace_text::deadlock as texts;
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;

@@ -11,10 +11,10 @@
 //! - The journal has a `Write` for every change to a field, with its call stack. A write belongs to an event if it has
 //!   the same server and time.
 
-use command_text::lab_code as texts;
 use raft_core::Rule;
 use raft_trace_check::internal::indexes;
 use raft_trace_check::{Change, Fact, Flight, MessageKind, Step};
+use raft_trace_text::lab_code as texts;
 
 use super::Clues;
 use super::commits::last_match_index_write;

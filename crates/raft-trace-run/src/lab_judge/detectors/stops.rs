@@ -4,8 +4,8 @@
 //! The failing line's inputs are the last writes to the fields on which it depends. Each detector returns a `Proof`,
 //! which names the line at fault, or `None` as soon as a fact is unknown or does not fit.
 
-use command_text::harm as texts;
 use raft_trace_check::Role;
+use raft_trace_text::harm as texts;
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;

@@ -9,9 +9,9 @@
 //! A detector's comment describes the bug that it finds. The student's code is a *solution* to one of two courses,
 //! MIT's 6.5840 or TinyKV. A server's *life* lasts from a start to the next crash.
 
-use command_text::lab_code as texts;
 use raft_core::Rule;
 use raft_trace_check::{Fact, Step};
+use raft_trace_text::lab_code as texts;
 
 use super::Clues;
 use crate::lab_judge::cause::Cause;

@@ -12,9 +12,9 @@
 
 use std::collections::BTreeSet;
 
-use command_text::{deliveries as delivery_texts, harm as harm_texts};
 use raft_trace_check::internal::{Reach, indexes};
 use raft_trace_check::{Mistake, Violation};
+use raft_trace_text::{deliveries as delivery_texts, harm as harm_texts};
 
 use super::{conclude, violations};
 use crate::lab_judge::cause::BlindSpot;

@@ -12,10 +12,10 @@
 //! shows) and `places` (the lines of code involved). Its conclusion is a proven cause if [`conclude`] finds one, or
 //! else a [`BlindSpot`]: a kind of bug that the journal cannot show, such as code that should have run (`Omissions`).
 
-use command_text::language::shown as localize;
-use command_text::stalls as texts;
 use raft_trace_check::internal::{Reach, indexes};
 use raft_trace_check::{Flight, Guarantee, Role, Violation};
+use raft_trace_text::language::shown as localize;
+use raft_trace_text::stalls as texts;
 
 use super::{conclude, violations};
 use crate::blame::Stall;
@@ -41,7 +41,7 @@ pub(in crate::lab_judge) fn of_deadlock(inquiry: Inquiry<'_>, deadlock: &Deadloc
         ..Clues::default()
     };
     Explanation {
-        headline: command_text::deadlock::headline(name(deadlock.server())),
+        headline: raft_trace_text::deadlock::headline(name(deadlock.server())),
         observations: deadlock.describe(&inquiry.run.outline),
         places: vec![deadlock.place()],
         conclusion: Some(conclude(inquiry, &clues, BlindSpot::Omissions)),
@@ -152,7 +152,7 @@ fn describe_observations(inquiry: Inquiry<'_>, stall: &Stall, stuck: Option<&Stu
     let mut observations = timed(&seen);
     // If the timeouts do not seem random, add that all servers start at the same instant in this simulation.
     if stall.shows_only(Suspect::NotRandom).is_some() {
-        observations += command_text::lab_verdict::simultaneous_start();
+        observations += raft_trace_text::lab_verdict::simultaneous_start();
     }
 
     observations

@@ -9,11 +9,11 @@
 //! its trace and its *journal*, which lists each write to the solution's fields. A *detector* looks there for proof of
 //! a known bug.
 
-use command_text::lab_code as texts;
-use command_text::language::shown as localize;
 use raft_core::Rule;
 use raft_trace_check::{Diagnosis, Fact, Guarantee, Mistake, Step, Violation, describe, diagnose};
 use raft_trace_report::names;
+use raft_trace_text::lab_code as texts;
+use raft_trace_text::language::shown as localize;
 
 use super::conclude;
 use crate::finding::timed;
@@ -49,7 +49,7 @@ pub(in crate::lab_judge) fn explain(
     let [guarantee_name, _meaning] = describe::guarantee(violation.guarantee);
     let what_happened = describe::headline(&names, violation);
     Explanation {
-        headline: command_text::report::broken(localize(&guarantee_name), localize(&what_happened)),
+        headline: raft_trace_text::report::broken(localize(&guarantee_name), localize(&what_happened)),
         facts: timed(&contradiction),
         ..explain_origin(inquiry, violation, all_violations, &contradiction)
     }

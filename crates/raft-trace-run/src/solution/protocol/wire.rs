@@ -154,5 +154,5 @@ pub(super) fn parse_answer<T: DeserializeOwned>(line: &[u8]) -> Result<T, Failur
     if let Some(limit) = Limit::in_answer(line) {
         return Err(Failure::Unusable(limit.describe()));
     }
-    serde_json::from_slice(line).map_err(|error| Failure::Unusable(command_text::servers::invalid_answer(&error)))
+    serde_json::from_slice(line).map_err(|error| Failure::Unusable(raft_trace_text::servers::invalid_answer(&error)))
 }

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use clap::ArgMatches;
-use command_text::search as texts;
 use raft_trace::run::{Fault, Finding, Options, Outcome};
+use raft_trace_text::search as texts;
 
 use super::server_factory;
 use crate::command::search::Reporter;

@@ -1,0 +1,109 @@
+//! Scripts with known lines, and false lines that the jury must reject. In each script, S1 leads at the start.
+
+use playground_session::session::Session;
+use playground_text::{Lang, Text, beats, story};
+use raft_sim::Moment;
+
+use super::audience::Audience;
+use super::jury::Jury;
+
+/// Scripts for the lines that the random runs rarely show.
+pub(super) const RARE: &[&str] = &[
+    "at 0 ms: set heartbeat to 50 ms\n+1 ms: set election timeout to 200 to 400 ms\n+1 ms: set heartbeat of S2: 40 ms",
+    "servers: 1\noptions: pre-vote\nat 0 ms: write x=1\n+50 ms: reboot S1\n+400 ms:",
+    "servers: 3\nat 0 ms: replace members by S2, S3, S4\n\
+     when S2 has entry 2 and S3 has entry 2: crash S1\nwhen somebody leads:",
+    "servers: 2\nlatency: 10 ms\nat 0 ms: write x=1 to S1\n+26 ms: erase the disk of S2\n+20 ms:",
+    "servers: 3\nlog of S1: 1 3\nlog of S2: 1 2\nlog of S3: 1\nterm of S3: 3\nat 1 ms: say: Elected.\n+20 ms:",
+    "layers: -commits\nat 0 ms: write x=1 to S1\n+16 ms: say: Sent.\n+200 ms:",
+    "disk of S1: 100 ms\nservers: 2\nwithout: persist-before-acknowledge\nat 0 ms: write x=1 to S1\n+60 ms:",
+    "latency: 10 ms\nat 0 ms: time out S2\n+18 ms: time out S2\n+1 ms: say: Again.\n+7 ms:",
+    "latency: 10 ms\nwithout: match-vote-term\nat 0 ms: time out S2\n+18 ms: time out S2\n+15 ms:",
+    "at 0 ms: duplicate every entries from S1; write x=1 to S1\n+20 ms:",
+    "at 0 ms: write x=1 to S1\nwhen x=1 is committed: crash S1\n+20 ms:",
+    "without: majority\nat 0 ms: partition S1, S2 | the rest; read x by c1 to S1\n+60 ms:",
+    // A stalled disk still has the first of two entries that are overwritten in turn.
+    "servers: 7\ntimeouts: manual\nclient timeout: 5 s\nformer leaders: stay silent\n\
+     at 0 ms: partition S1, S2 | the rest; write x=1 by c1 to S1; time out S3\n\
+     when S3 leads:\n+0 ms: partition S2, S3 | S4, S5, S6, S7; stall the disk of S2\n\
+     +200 ms: time out S4\n+100 ms: say: Split.\n+1 ms: partition S2, S4, S5, S6, S7 | the rest\n+200 ms:",
+];
+
+pub(super) fn read<'a>(script: &str, jury: &'a mut Jury) -> Audience<'a> {
+    let mut audience = Audience::new(format!("“{script}”"), Session::new(1), jury);
+    audience.read_script(&format!(
+        "version: 2\ntitle: Case\nleader: S1\n{script}\n    say: The end."
+    ));
+    audience
+}
+
+/// The script's lines must be true and include `right`. The jury must reject `wrong`, even for the whole history.
+#[track_caller]
+fn check(script: &str, wrong: &Text, right: &[&str]) {
+    let mut jury = Jury::default();
+    let mut audience = read(script, &mut jury);
+    let lines: Vec<String> = audience.lines.iter().map(|(line, _)| line.text(Lang::En)).collect();
+    assert!(
+        right.iter().all(|right| lines.iter().any(|line| line == right)),
+        "{lines:#?}"
+    );
+
+    audience.judge(wrong, &(Moment::default()..audience.session.timeline().end()));
+    let failures = jury.failures();
+    let is_of_wrong = |failure: &String| failure.contains(&format!("(1 times):\n    “{wrong:?}”"));
+    assert!(failures.iter().all(is_of_wrong), "{failures:#?}");
+    assert!(failures.iter().any(|failure| failure.contains("is false")), "{wrong:?}");
+}
+
+fn servers(ids: &[u64]) -> Vec<Text> {
+    ids.iter().copied().map(story::server).collect()
+}
+
+fn values(labels: &[&str]) -> Vec<Text> {
+    labels.iter().copied().map(beats::verbatim).collect()
+}
+
+#[test]
+fn two_leaders_do_not_share_a_commit() {
+    check(
+        "at 0 ms: write w=0 by c1 to S1\n\
+         +100 ms: partition S1, S2 | the rest; time out S3\n\
+         +100 ms: say: Two leaders.\n\
+         +1 ms: write x=1 by c1 to S1; write y=2 by c2 to S3\n\
+         +100 ms:",
+        &beats::replicates_and_commits(servers(&[1, 3]), values(&["x=1", "y=2"])),
+        &[
+            "Client C1 sends x=1 to S1.",
+            "Client C2 sends y=2 to S3.",
+            "S1 appends x=1 and sends it to its followers.",
+        ],
+    );
+}
+
+#[test]
+fn clients_are_listed_in_the_order_of_their_requests() {
+    let clients = vec![beats::client(1), beats::client(2)];
+    check(
+        "at 0 ms: write y=2 by c2 to S1; write x=1 by c1 to S1\n+5 ms:",
+        &beats::writes(clients, values(&["y=2", "x=1"]), servers(&[1])),
+        &["Clients C2 and C1 send y=2 and x=1 to S1."],
+    );
+}
+
+#[test]
+fn the_other_servers_are_counted() {
+    check(
+        "servers: 7\nat 0 ms: crash every follower\n+5 ms:",
+        &beats::crashes(vec![story::server(2), beats::other_servers(6)]),
+        &["S2 and 5 other servers crash."],
+    );
+}
+
+#[test]
+fn a_log_is_not_called_behind_because_of_a_slow_disk() {
+    check(
+        "servers: 3\ndisk of S2: 30 ms\nat 0 ms: write x=1 to S1\nwhen S2 logged x=1: time out S2\n+90 ms:",
+        &beats::denies_old_log(servers(&[3]), servers(&[2])),
+        &["S3 refuses S2, whose saved log was behind when it asked."],
+    );
+}
