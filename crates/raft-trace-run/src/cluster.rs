@@ -6,11 +6,11 @@ use std::panic::{self, AssertUnwindSafe};
 
 use raft_trace_text::servers as texts;
 
+use crate::lab::solution::Lab;
+use crate::lab::solution::protocol::{LabProcess, LabRun};
 use crate::protocol::{short, write_input};
 use crate::script::FaultScript;
 use crate::server::{Answer, Error, Failure, Input, Server, name};
-use crate::solution::Lab;
-use crate::solution::protocol::{LabProcess, LabRun};
 
 /// A server that asks to be woken more than an hour from now is probably using the real clock.
 const WAKE_US_MAX: u64 = 3_600_000_000;

@@ -6,7 +6,7 @@
 //!    recover after the faults end.
 //!
 //! The first check that fails yields a `Judgement`: the failure's category (a `Finding`), its time and its report.
-//! `blame` supplies the likely cause. A student's solution of a course lab is checked by `lab_judge` instead.
+//! `blame` supplies the likely cause. A student's solution of a course lab is checked by `lab::judge` instead.
 
 use raft_trace_check::internal::TEST_FAILED;
 use raft_trace_check::{History, check};
@@ -17,13 +17,13 @@ use crate::finding::{Finding, Judged, Judgement, read, timed};
 use crate::recovery::stuck_headline;
 use crate::server::{Error, name};
 use crate::world::{Halt, PlayedRun};
-use crate::{blame, lab_judge};
+use crate::{blame, lab};
 
 /// Returns the run's failure, if any, and its warnings. An error means that the servers cannot be tested at all, for
 /// example because an answer is malformed.
 pub(crate) fn judge(played: &PlayedRun) -> Result<Judged, Error> {
     match &played.lab {
-        Some(run) => lab_judge::judge(played, run),
+        Some(run) => lab::judge::judge(played, run),
         None => Ok(Judged {
             failure: first_problem(played)?,
             warnings: Vec::new(),
@@ -65,7 +65,7 @@ fn judge_replies(played: &PlayedRun, history: &History) -> Option<Judgement> {
 fn judge_halt(played: &PlayedRun, history: &History) -> Result<Option<Judgement>, Error> {
     let end_us = played.end_us;
     let judgement = match &played.halt {
-        // Only a course lab halts with `Harm`, and `lab_judge` reports that.
+        // Only a course lab halts with `Harm`, and `lab::judge` reports that.
         None | Some(Halt::Harm) => return Ok(None),
         Some(Halt::Unusable(error)) => return Err(error.clone()),
         Some(Halt::Stopped { server, text }) => {

@@ -19,7 +19,6 @@ mod habits;
 mod judge;
 #[doc(hidden)]
 pub mod lab;
-mod lab_judge;
 mod maelstrom;
 mod plots;
 mod probe;
@@ -32,7 +31,6 @@ mod script;
 mod search;
 mod server;
 mod shrink;
-mod solution;
 mod stall;
 mod swarm;
 mod world;

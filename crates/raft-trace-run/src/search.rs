@@ -28,11 +28,11 @@ pub use self::outcome::{Found, Totals, Warned};
 use crate::cluster::{RunningCluster, Subject};
 use crate::finding::Warning;
 use crate::judge::judge;
+use crate::lab::solution::Lab;
 use crate::probe::{self, in_seed};
 use crate::script::{CLUSTER_SIZES, FaultScript};
 use crate::server::{Error, Server};
 use crate::shrink::{Case, shrink};
-use crate::solution::Lab;
 use crate::swarm::{Fault, Swarm};
 use crate::world::play;
 

@@ -12,9 +12,9 @@ mod sampler;
 use raft_core::Random;
 
 use self::sampler::{STEP_KINDS, Sampler, StepSampler};
+use crate::lab::solution::Part;
 use crate::plots::{self, Plot, Stop};
 use crate::script::{FaultScript, LabConditions, NetworkFaults, ScriptStep, StepAction, StepTarget, Trigger};
-use crate::solution::Part;
 
 /// How many election timeouts the faults last.
 const TIMEOUTS_MIN: u64 = 8;

@@ -26,11 +26,11 @@ use raft_core::Random;
 use crate::clients::{Clients, RequestKind};
 use crate::cluster::RunningCluster;
 use crate::habits::Habits;
+use crate::lab::solution::protocol::LabRun;
 use crate::recorder::Recorder;
 use crate::recovery::{Recovery, RecoveryStep, Stuck};
 use crate::script::{FaultScript, Group, NO_SERVERS, NetworkFaults, StepAction, Trigger};
 use crate::server::Error;
-use crate::solution::protocol::LabRun;
 
 /// The result of playing a script.
 pub(crate) struct PlayedRun {

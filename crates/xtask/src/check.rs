@@ -203,12 +203,12 @@ fn go_lints() -> TaskResult {
     }
     let in_module = |program: &str, words: &str| {
         let mut command = process::program(program);
-        command.current_dir(process::root().join("crates/raft-trace-run/lab"));
+        command.current_dir(process::root().join("crates/raft-trace-run/src/lab/go"));
         command.args(words.split(' '));
         command
     };
     let unformatted = process::read(&mut in_module("gofmt", "-l . ../../raft-trace/tests/labs"))?;
-    let problem = |file| format!("crates/raft-trace-run/lab/{file} is not formatted: run `gofmt -w` on it");
+    let problem = |file| format!("crates/raft-trace-run/src/lab/go/{file} is not formatted: run `gofmt -w` on it");
     fail_if_any(&unformatted.lines().map(problem).collect::<Vec<_>>())?;
     process::run(&mut in_module("go", "vet ./builder ./host ./mit ./sim ./standins/..."))
 }

@@ -11,8 +11,8 @@
 use raft_trace_check::describe::plain;
 use raft_trace_text::survey as texts;
 
-use crate::solution::survey::Guess;
-use crate::solution::{Lab, Part};
+use crate::lab::solution::survey::Guess;
+use crate::lab::solution::{Lab, Part};
 
 /// Why the part after this one is not tested.
 pub(super) fn why_next_part_is_untested(lab: &Lab, part: Part) -> String {
@@ -113,7 +113,7 @@ fn format_choice(key: &str, field: &str) -> String {
     format!("{key}={}", plain(field))
 }
 
-/// Why the survey rejected the field that the user chose for a key. The reasons come from the Go code in `lab/mit/`.
+/// Why the survey rejected the field that the user chose for a key. The reasons come from the Go code in `go/mit/`.
 fn why_field_is_rejected(guess: &Guess, key: &str) -> &'static str {
     match guess.rejected.get(key).map(String::as_str) {
         Some("missing") => texts::no_such_field(),

@@ -9,12 +9,12 @@ use super::Lab;
 use crate::cluster::{RunningCluster, Subject};
 use crate::finding::timed;
 use crate::judge::judge;
+use crate::lab::solution::numbering;
+use crate::lab::solution::protocol::Printed;
 use crate::script::{FaultScript, NO_HINTS_KEY};
 use crate::search::Found;
 use crate::server::{Error, name};
 use crate::shrink::Case;
-use crate::solution::numbering;
-use crate::solution::protocol::Printed;
 use crate::world::{PlayedRun, play};
 
 /// The outcome of [`Lab::replay`].

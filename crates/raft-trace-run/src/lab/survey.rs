@@ -8,12 +8,12 @@ use raft_trace_text::survey as texts;
 
 use super::introduction::why_next_part_is_untested;
 use crate::cluster::{RunningCluster, ServerCall, Subject};
+use crate::lab::solution::deadlock::Deadlock;
+use crate::lab::solution::harm::HarmKind;
+use crate::lab::solution::protocol::Abilities;
+use crate::lab::solution::survey::{Survey, USUAL_TIMEOUT_US, script};
+use crate::lab::solution::{Lab, Part};
 use crate::server::Error;
-use crate::solution::deadlock::Deadlock;
-use crate::solution::harm::HarmKind;
-use crate::solution::protocol::Abilities;
-use crate::solution::survey::{Survey, USUAL_TIMEOUT_US, script};
-use crate::solution::{Lab, Part};
 use crate::world::{Halt, PlayedRun, play};
 
 /// How long the servers are watched while they hear nothing.

@@ -8,10 +8,10 @@ use std::cmp::Reverse;
 use raft_trace_text::story as texts;
 
 use crate::finding::timed;
-use crate::lab_judge::stricter;
+use crate::lab::judge::stricter;
+use crate::lab::solution::numbering;
 use crate::script::FaultScript;
 use crate::shrink::Case;
-use crate::solution::numbering;
 use crate::world::StoryLine;
 
 /// With more steps than this, a report no longer fits on a screen.

@@ -25,7 +25,7 @@ fn write_probe(project: &Project, source: &str) {
 #[test]
 #[ignore = "needs Go 1.21"]
 fn the_go_module_passes_its_own_tests_in_a_lab() {
-    let module = Path::new(env!("CARGO_MANIFEST_DIR")).join("../raft-trace-run/lab");
+    let module = Path::new(env!("CARGO_MANIFEST_DIR")).join("../raft-trace-run/src/lab/go");
     toolchains::run(&module, &["go", "test", "./builder", "./standins/..."]);
 }
 

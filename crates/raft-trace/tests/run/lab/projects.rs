@@ -155,7 +155,7 @@ impl Project {
 /// solutions only next to our stand-ins.
 pub(super) fn lint() {
     let project = Project::tinykv("lint");
-    let lab = Path::new(CRATE).join("../raft-trace-run/lab");
+    let lab = Path::new(CRATE).join("../raft-trace-run/src/lab/go");
 
     // Merge the TinyKV solution and our own Go code into one module. Our `go.mod` overwrites the solution's.
     for (folder, sources) in [(&project.root, project.files()), (&lab, files(&lab))] {
