@@ -29,7 +29,7 @@ export default defineConfig([
     },
   },
   {
-    files: ["web/{clips,element,experiments,learn,learn/worker,one-file,documents}/*.js", "web/teaching/**/*.js"],
+    files: ["web/{clips,experiments,learn,learn/worker,one-file,documents}/*.js", "web/{element,teaching}/**/*.js"],
     languageOptions: { globals: globals.browser },
     rules: {
       "no-restricted-properties": [

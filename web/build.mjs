@@ -75,10 +75,10 @@ async function addPlayground() {
   addHashed("web_bg.wasm", takeInput("web_bg.wasm"));
 
   addHashed("styles.js", `export default ${JSON.stringify(await styleSheet())};\n`);
-  addHashed("canvas-worker.js", await bundle("element/canvas-worker.js"));
+  addHashed("canvas-worker.js", await bundle("element/canvas/canvas-worker.js"));
   for (const [tool, folder] of Object.entries(TOOLS)) addHashed(tool, await bundleTool(join(folder, tool)));
   addHashed("encoding.wasm", takeInput("playground_encoding.wasm"));
-  addFile("folder.js", await bundle("element/folder.js"));
+  addFile("folder.js", await bundle("element/loading/folder.js"));
 
   const script = await bundle("element/raft-playground.js", {
     format: "iife",
@@ -187,7 +187,7 @@ async function addExperiments() {
 
 /** Adds `embed.html`, which other sites show in an iframe, and the scripts for that. */
 async function addIframePage() {
-  addFile("frame.js", await bundle("element/frame.js"));
+  addFile("frame.js", await bundle("element/api/frame.js"));
   addFile("embed.js", await bundle("documents/embed.js", OLD_SYNTAX));
   addFile("embed.css", await joinSheets([join(webFolder, "documents/embed.css")]));
   addHtml("embed.html", readFileSync(join(webFolder, "embed.html"), "utf8"));

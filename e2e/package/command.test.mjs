@@ -31,7 +31,7 @@ import { fileURLToPath } from "node:url";
 import sharp from "sharp";
 import { optimize } from "svgo";
 
-import { sourceIn } from "../../web/element/image-file.js";
+import { sourceIn } from "../../web/element/images/image-file.js";
 import { pageFolder } from "../machine.mjs";
 import { script } from "../manual.mjs";
 import { packageFolder } from "../programs.mjs";

@@ -4,7 +4,7 @@
 
 import { readFileSync } from "node:fs";
 
-import { sizeIn } from "../../web/element/image-file.js";
+import { sizeIn } from "../../web/element/images/image-file.js";
 import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";

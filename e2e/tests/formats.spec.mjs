@@ -9,8 +9,8 @@ import { fileURLToPath } from "node:url";
 
 import { test as withoutBrowser } from "@playwright/test";
 
-import { targetKind, parseLink } from "../../web/element/link-parser.js";
-import { CODE_LEN_MAX } from "../../web/element/traces.js";
+import { targetKind, parseLink } from "../../web/element/opening/link-parser.js";
+import { CODE_LEN_MAX } from "../../web/element/opening/traces.js";
 import { linksIn } from "../../web/teaching/class/links.js";
 import { inOrder, t } from "../texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
@@ -24,7 +24,7 @@ async function openClassList(page) {
   const { host } = await Playground.open(page, "index.html#class");
   // The built page has this module only inside a bundle, so serve its source.
   await page.route("**/scenario.js", (route) =>
-    route.fulfill({ path: fileURLToPath(new URL("../../web/element/scenario.js", import.meta.url)) }),
+    route.fulfill({ path: fileURLToPath(new URL("../../web/element/opening/scenario.js", import.meta.url)) }),
   );
   return {
     host,

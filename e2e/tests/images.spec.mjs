@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 
 import { optimize } from "svgo";
 
-import { sizeIn } from "../../web/element/image-file.js";
+import { sizeIn } from "../../web/element/images/image-file.js";
 import { script as LEARNER } from "../manual.mjs";
 import { holdRequests } from "../network.mjs";
 import { t } from "../texts.mjs";

@@ -3,7 +3,7 @@
 import { availableParallelism } from "node:os";
 
 import { encode } from "../clips/gif.js";
-import { sizeIn } from "../element/image-file.js";
+import { sizeIn } from "../element/images/image-file.js";
 import { checkGlyphs } from "./glyphs.js";
 import { labelFitter } from "./labels.js";
 import { loadSharp } from "./load-sharp.js";

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { posterTag } from "../clips/embed-code.js";
 import { kilobytes, secondsAndFrames } from "../clips/reel.js";
-import { sourceIn } from "../element/image-file.js";
+import { sourceIn } from "../element/images/image-file.js";
 import { STDIO_PATH, formatOf, wrongUsage } from "./command-line.js";
 import { draw, scriptName } from "./draw.js";
 import { contentOf, filesUnder, replaceFile, statusOf } from "./files.js";

@@ -1,6 +1,6 @@
 // Finds out whether an image shows its script as it is now, but was drawn with other options.
 
-import { sourceIn } from "../element/image-file.js";
+import { sourceIn } from "../element/images/image-file.js";
 import { formatOf } from "./command-line.js";
 import { draw } from "./draw.js";
 import { contentOf } from "./files.js";

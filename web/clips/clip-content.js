@@ -3,8 +3,8 @@
 
 import clipTexts from "texts:clip";
 
-import { download } from "../element/download.js";
-import { ImagesBlocked } from "../element/raster.js";
+import { download } from "../element/sharing/download.js";
+import { ImagesBlocked } from "../element/sharing/raster.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
 import { toGIF, toStrip } from "./files.js";

@@ -4,7 +4,7 @@
 
 import clipTexts from "texts:clip";
 
-import { keepOffline } from "../element/offline.js";
+import { keepOffline } from "../element/loading/offline.js";
 import { wordsOf } from "../element/words.js";
 import { html } from "../element/dom.js";
 import { adoptSheet } from "../teaching/sheet.js";
@@ -20,7 +20,7 @@ export { toGIF, toStrip };
  * @typedef {object} Subject
  * @property {"clip" | "strip" | "figure"} kind
  * @property {import("./embed-code.js").Figure} [figure]
- * @property {Awaited<ReturnType<typeof import("../element/clips.js").imageOf>>} [image] Missing if the figure can have
+ * @property {Awaited<ReturnType<typeof import("../element/sharing/clips.js").imageOf>>} [image] Missing if the figure can have
  *   no image.
  * @property {import("../element/web.js").Clip} clip The dialog frees it when it closes.
  * @property {string} lang

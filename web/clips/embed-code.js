@@ -1,6 +1,6 @@
 // Writes the HTML that an author pastes into a page to embed a playground as a figure.
 
-/** @typedef {Awaited<ReturnType<typeof import("../element/clips.js").embeddingOf>>} Figure */
+/** @typedef {Awaited<ReturnType<typeof import("../element/sharing/clips.js").embeddingOf>>} Figure */
 
 /** @param {string} text */
 const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;");

@@ -9,7 +9,7 @@
 
 import renderTexts from "texts:render";
 
-import { download } from "../element/download.js";
+import { download } from "../element/sharing/download.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
 import { embedCode, scriptTag, sentenceTag } from "./embed-code.js";

@@ -1,6 +1,6 @@
 // Creates the files for the element's `toGIF` and `toStrip` methods, which the dialog uses too.
 
-import { imageOf, pngOf } from "../element/raster.js";
+import { imageOf, pngOf } from "../element/sharing/raster.js";
 import { encode } from "./gif.js";
 import { checked } from "./options.js";
 

@@ -2,8 +2,8 @@
 // image shows either one step of the script or a "strip" of numbered stills. The script can also be filmed as a "clip".
 // `raft-playground render`, the editor and the Share dialog all use this module, so they produce the same files.
 
-import { withSource } from "../element/image-file.js";
-import { parseScenarioFile } from "../element/scenario.js";
+import { withSource } from "../element/images/image-file.js";
+import { parseScenarioFile } from "../element/opening/scenario.js";
 import { Reel } from "./reel.js";
 
 /**

@@ -1,7 +1,7 @@
 // The export dialog's preview: a canvas that shows one SVG image, or plays a clip (a series of SVG frames) in a loop.
 // Playback skips frames if it falls behind.
 
-import { imageOf } from "../element/raster.js";
+import { imageOf } from "../element/sharing/raster.js";
 import { html } from "../element/dom.js";
 
 /** @typedef {{ frame(nth: number): string }} Frames */

@@ -1,11 +1,11 @@
 // The playground in a frame: reads its options from the URL, reports its height to the parent page, and accepts that
-// page's calls. `web/element/frame.js` is the other end.
+// page's calls. `web/element/api/frame.js` is the other end.
 //
 // Messages between the windows are objects under the key `raftPlayground`. The frame posts `loaded`, the parent asks to
 // `connect`, and the frame either refuses or hands over a message port. Calls and events then travel over that port.
 
-import { originOf } from "../element/link-parser.js";
-import { METHODS } from "../element/methods.js";
+import { originOf } from "../element/opening/link-parser.js";
+import { METHODS } from "../element/api/methods.js";
 
 // The playground shrinks to fit a shorter frame, down to this share of its preferred height or to
 // `ENOUGH_PX`, whichever is less. Below that, the frame scrolls.

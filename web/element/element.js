@@ -4,17 +4,17 @@
 // synchronous methods throw. An element that was removed from the document keeps a `detachedState`: queries read that
 // state, and `runOrQueue` holds commands back until the element is reattached.
 
-import { checkGroups, checkRule, checkServer, checkText } from "./arguments.js";
-import { attributesWith } from "./attributes.js";
+import { checkGroups, checkRule, checkServer, checkText } from "./api/arguments.js";
+import { attributesWith } from "./api/attributes.js";
 import { VERSION } from "./built.js";
-import { makeFile } from "./clips.js";
-import { runCommands } from "./commands.js";
+import { makeFile } from "./sharing/clips.js";
+import { runCommands } from "./api/commands.js";
 import { Lifecycle } from "./lifecycle.js";
-import { parseLink } from "./link-parser.js";
-import { currentLink } from "./links.js";
-import { ask } from "./phrases.js";
-import { upgradeProperties } from "./properties.js";
-import { warnAboutTypos } from "./spelling.js";
+import { parseLink } from "./opening/link-parser.js";
+import { currentLink } from "./sharing/links.js";
+import { ask } from "./api/phrases.js";
+import { upgradeProperties } from "./api/properties.js";
+import { warnAboutTypos } from "./api/spelling.js";
 
 const KEY_LENGTH_MAX = 64;
 const VALUE_LENGTH_MAX = 256;

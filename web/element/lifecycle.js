@@ -15,29 +15,29 @@
 
 import loadingTexts from "texts:loading";
 
-import { isLinkedFigure, linkedExample } from "./address.js";
-import { ATTRIBUTES } from "./attributes.js";
-import { CanvasRenderer } from "./canvas-renderer.js";
-import { watchScale } from "./canvas-scale.js";
-import { abortCommands } from "./commands.js";
-import { keepDragsInside } from "./drags.js";
-import { describeLoadFailure, describePanic } from "./failures.js";
-import { attachPageListeners } from "./full-page.js";
-import { keepKeysInside } from "./keys.js";
-import { attachLessonListeners, noteArrival } from "./lessons.js";
-import { targetKind } from "./link-parser.js";
-import { pageAddress } from "./links.js";
-import { folder, loadScript } from "./loader.js";
+import { isLinkedFigure, linkedExample } from "./opening/address.js";
+import { ATTRIBUTES } from "./api/attributes.js";
+import { CanvasRenderer } from "./canvas/canvas-renderer.js";
+import { watchScale } from "./canvas/canvas-scale.js";
+import { abortCommands } from "./api/commands.js";
+import { keepDragsInside } from "./host/drags.js";
+import { describeLoadFailure, describePanic } from "./loading/failures.js";
+import { attachPageListeners } from "./full-page/full-page.js";
+import { keepKeysInside } from "./host/keys.js";
+import { attachLessonListeners, noteArrival } from "./full-page/lessons.js";
+import { targetKind } from "./opening/link-parser.js";
+import { pageAddress } from "./sharing/links.js";
+import { folder, loadScript } from "./loading/loader.js";
 import { onNotice } from "./notices.js";
-import { Opener } from "./opener.js";
-import { readOptions } from "./options.js";
-import { prepareToPrint } from "./print.js";
-import { loadProgram, loadTexts, panicMessage } from "./program.js";
-import { Shadow, createBox } from "./shadow.js";
-import { instances } from "./sheets.js";
-import { makeSingleTabStop } from "./tab-stop.js";
-import { followTheme, followsPage, updateBackground } from "./theme.js";
-import { allowTranslation } from "./translation.js";
+import { Opener } from "./opening/opener.js";
+import { readOptions } from "./api/options.js";
+import { prepareToPrint } from "./sharing/print.js";
+import { loadProgram, loadTexts, panicMessage } from "./loading/program.js";
+import { Shadow, createBox } from "./host/shadow.js";
+import { instances } from "./host/sheets.js";
+import { makeSingleTabStop } from "./host/tab-stop.js";
+import { followTheme, followsPage, updateBackground } from "./host/theme.js";
+import { allowTranslation } from "./host/translation.js";
 import { closestLanguage, fileTag } from "./words.js";
 
 /** @typedef {import("./web.js").Playground} Playground */
@@ -419,7 +419,7 @@ export class Lifecycle {
 
   /**
    * Reports a failure to the reader in a panel, and to scripts through `ready` and `raft-error`.
-   * @param {import("./failures.js").Failure} failure
+   * @param {import("./loading/failures.js").Failure} failure
    */
   #fail(failure) {
     const { lines, reason } = failure;

@@ -3,12 +3,12 @@
 // A notice is a name and a detail. It either reports progress, which moves the element through its life cycle, or asks
 // for something that the scripts provide, such as a download or the editor. Any other notice becomes a `raft-` event.
 
-import { saveChoice } from "./choices.js";
-import { addEntry } from "./history.js";
-import { LoadError, loadScript } from "./loader.js";
-import { loadTexts } from "./program.js";
-import { share } from "./share.js";
-import { editorOf, openClass, openEditor } from "./teaching.js";
+import { saveChoice } from "./full-page/choices.js";
+import { addEntry } from "./full-page/history.js";
+import { LoadError, loadScript } from "./loading/loader.js";
+import { loadTexts } from "./loading/program.js";
+import { share } from "./sharing/share.js";
+import { editorOf, openClass, openEditor } from "./full-page/teaching.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
 

@@ -2,13 +2,13 @@
 // and as a classic script. In either case, `import()` resolves relative to the script.
 
 // This import comes first, because an old browser may fail in any other.
-import "./unsupported.js";
+import "./loading/unsupported.js";
 
 import { RaftPlayground } from "./element.js";
-import { watchImages } from "./images.js";
-import { listenToInvokers } from "./invokers.js";
-import { listenToPrinting } from "./print.js";
-import { defineProperties } from "./properties.js";
+import { watchImages } from "./images/images.js";
+import { listenToInvokers } from "./api/invokers.js";
+import { listenToPrinting } from "./sharing/print.js";
+import { defineProperties } from "./api/properties.js";
 
 const { version } = RaftPlayground;
 const first = /** @type {{ version?: string } | undefined} */ (globalThis.customElements?.get("raft-playground"));

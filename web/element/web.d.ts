@@ -89,7 +89,7 @@ export class Playground {
   constructor(root: Element);
   start(
     attributes: Attributes,
-    renderer: import("./canvas-renderer.js").CanvasRenderer,
+    renderer: import("./canvas/canvas-renderer.js").CanvasRenderer,
     notify: (...notice: Notice) => void,
   ): void;
   /** Loads the editor's draft into a figure, if this text was played last. Returns whether it was. */
@@ -140,7 +140,7 @@ export class Playground {
   shared(notCopied: string | undefined, length: number): void;
   /** Hands drawing of the ring's moving parts to a `canvas-worker.js` worker. */
   renderInWorker(worker: {
-    postMessage(message: import("./canvas-renderer.js").Message, transfer: Transferable[]): void;
+    postMessage(message: import("./canvas/canvas-renderer.js").Message, transfer: Transferable[]): void;
   }): void;
   /** Redraws the ring's canvas if it now covers a different number of screen pixels. */
   rescale(): void;

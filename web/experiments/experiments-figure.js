@@ -10,7 +10,7 @@ import downtimeTexts from "texts:downtime";
 import experimentsTexts from "texts:experiments";
 import throughputTexts from "texts:throughput";
 
-import { LoadError } from "../element/loader.js";
+import { LoadError } from "../element/loading/loader.js";
 import { wordsOf } from "../element/words.js";
 import { Controls, attributeOf } from "./controls.js";
 import { button, html, renderMarkup, stripMarkup } from "../element/dom.js";

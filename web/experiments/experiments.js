@@ -2,12 +2,12 @@
 // near.
 
 // This import comes first, because an old browser may fail in any other.
-import "../element/unsupported.js";
+import "../element/loading/unsupported.js";
 
 import loadingTexts from "texts:loading";
 
-import { HOST_RULES } from "../element/host-rules.js";
-import { LoadError, loadScript } from "../element/loader.js";
+import { HOST_RULES } from "../element/host/host-rules.js";
+import { LoadError, loadScript } from "../element/loading/loader.js";
 import { closestLanguage, wordsOf } from "../element/words.js";
 
 /** @typedef {import("./experiments-figure.js").Figure} Figure */

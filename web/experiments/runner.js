@@ -1,6 +1,6 @@
 // Runs an experiment's trials without blocking the page: in a worker, or in short slices if workers are forbidden.
 
-import { fetchWasm, startWorker } from "../element/loader.js";
+import { fetchWasm, startWorker } from "../element/loading/loader.js";
 import { reports } from "./program.js";
 
 /** @import { Job, Report } from "./types.js" */

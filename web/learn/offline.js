@@ -1,6 +1,6 @@
 // Runs the tutorial offline: cached by the browser after a visit, or opened from disk.
 
-import { keepOffline } from "../element/offline.js";
+import { keepOffline } from "../element/loading/offline.js";
 
 /** Tells the reader once the browser has saved the tutorial. */
 export async function offerOffline() {

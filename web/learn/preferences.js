@@ -1,7 +1,7 @@
 // Shares the playground's theme and language with the tutorial and the comparison. This script blocks rendering, so
 // that the other theme never flashes.
 
-import { loadChoice, saveChoice } from "../element/choices.js";
+import { loadChoice, saveChoice } from "../element/full-page/choices.js";
 
 function showTheme() {
   document.documentElement.dataset.theme = loadChoice("theme") ?? "auto";

@@ -13,9 +13,9 @@ import { EditorView, keymap, lineNumbers } from "@codemirror/view";
 
 import editorTexts from "texts:editor";
 
-import { download } from "../element/download.js";
-import { keepOffline } from "../element/offline.js";
-import { pack, parseScenarioFile } from "../element/scenario.js";
+import { download } from "../element/sharing/download.js";
+import { keepOffline } from "../element/loading/offline.js";
+import { pack, parseScenarioFile } from "../element/opening/scenario.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
 import css from "./editor.css";

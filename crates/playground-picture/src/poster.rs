@@ -53,7 +53,7 @@ const CAPTION_PADDING: f64 = 3.0;
 pub const BORDER_WIDTH: f64 = 1.0;
 const CORNER_RADIUS: f64 = 12.0;
 
-/// The height of a figure's ring in pixels. The build passes these to `web/element/height.css`.
+/// The height of a figure's ring in pixels. The build passes these to `web/element/host/height.css`.
 #[derive(Clone, Copy, Debug)]
 pub struct RingHeights {
     /// The preferred height in an article's column.

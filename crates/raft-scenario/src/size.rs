@@ -4,7 +4,7 @@ use playground_text::{Text, mistakes};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SizeLimit {
-    /// `web/element/script-file.js` has the same limit.
+    /// `web/element/opening/script-file.js` has the same limit.
     Scenario,
     Line,
     /// A key, a value or a zone's name.

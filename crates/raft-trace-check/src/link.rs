@@ -7,7 +7,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-/// The most characters after `#trace=`. `web/element/traces.js` has the same limit.
+/// The most characters after `#trace=`. `web/element/opening/traces.js` has the same limit.
 pub const LEN_MAX: usize = 16_000;
 
 /// A link that opens the trace in the page at this address, or `None` if the trace is too long for a link.

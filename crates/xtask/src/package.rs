@@ -18,7 +18,7 @@ use crate::tools;
 /// The manifest's placeholder for the workspace version.
 const VERSION_PLACEHOLDER: &str = "0.0.0";
 
-/// The scripts' placeholder for the URL that links point to; see `web/element/links.js`.
+/// The scripts' placeholder for the URL that links point to; see `web/element/sharing/links.js`.
 pub(crate) const PAGE: &str = "\"<page>\"";
 
 /// Tells bundlers to leave an import alone.
@@ -60,7 +60,7 @@ pub(crate) fn make(built: &Path, address: Option<&str>) -> TaskResult {
     files::write(&process::root().join("target/npm"), &files)
 }
 
-/// Each WebAssembly file as a script, which `fetchWasm` in `web/element/loader.js` unpacks.
+/// Each WebAssembly file as a script, which `fetchWasm` in `web/element/loading/loader.js` unpacks.
 pub(crate) fn packed_programs(page: &Files) -> Files {
     let pack = |(name, program): (&String, &Vec<u8>)| {
         let script = format!("export default \"{}\";\n", BASE64_STANDARD.encode(files::gzip(program)));
@@ -91,7 +91,7 @@ mod tests {
 
     #[test]
     fn the_element_finds_its_page_as_expected() {
-        let script = std::fs::read_to_string(process::root().join("web/element/links.js"));
+        let script = std::fs::read_to_string(process::root().join("web/element/sharing/links.js"));
         assert!(script.expect("the repository").contains(PAGE));
     }
 }

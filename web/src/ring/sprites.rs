@@ -70,7 +70,7 @@ impl Sprites {
     }
 }
 
-/// How to draw a sprite; see `Drawing` in `element/canvas-renderer.js`. Colors are positions in the palette.
+/// How to draw a sprite; see `Drawing` in `element/canvas/canvas-renderer.js`. Colors are positions in the palette.
 #[derive(Serialize)]
 struct Drawing {
     /// Half of the bitmap's width and height, in pixels.

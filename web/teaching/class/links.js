@@ -1,6 +1,6 @@
 // Finds the links to students' work in a text, whatever mail and chat programs have done to them.
 
-import { repairLink } from "../../element/link-parser.js";
+import { repairLink } from "../../element/opening/link-parser.js";
 
 /** @typedef {(link: string) => boolean} IsWhole whether a link can be decoded to its end */
 

@@ -1,6 +1,6 @@
 // Creates the dialog's elements: its menus and checkboxes, the table of results, and the buttons that export it.
 
-import { download } from "../../element/download.js";
+import { download } from "../../element/sharing/download.js";
 import { button, html } from "../../element/dom.js";
 import { storedDrafts, titleOf } from "../editor/drafts.js";
 import { columnsOf } from "./columns.js";

@@ -11,8 +11,8 @@ import { ScriptImage } from "../../clips/image.js";
 import { markdown } from "../../clips/markdown.js";
 import { Preview } from "../../clips/preview.js";
 import { kilobytes, secondsAndFrames } from "../../clips/reel.js";
-import { download } from "../../element/download.js";
-import { imageOf } from "../../element/raster.js";
+import { download } from "../../element/sharing/download.js";
+import { imageOf } from "../../element/sharing/raster.js";
 import { fileTag, wordsOf } from "../../element/words.js";
 import { button, html } from "../../element/dom.js";
 

@@ -17,7 +17,7 @@ const isView = (/** @type {string} */ path) => path.endsWith(".rs") && !/^(app|e
 const sources = paths.filter(isView).map((path) => ({ path, code: read(path) }));
 
 // The custom element's own sheets apply to the same shadow root.
-const elementLeaks = ["web/element/shadow.css", "web/element/height.css"].flatMap((path) => {
+const elementLeaks = ["web/element/host/shadow.css", "web/element/host/height.css"].flatMap((path) => {
   const scope = { roots: ["sheet", "failure"], boxes: [":host", "width", "sized-box"] };
   return leaksOf({ path, css: readFileSync(path, "utf8") }, scope);
 });

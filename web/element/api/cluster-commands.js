@@ -1,0 +1,92 @@
+// The commands that change the cluster, such as `--crash=2` or `--isolate-leader`. `commands.js` parses and runs them.
+
+import { RULES } from "./rules.js";
+
+/** @typedef {import("../element.js").RaftPlayground} Element */
+
+// How long a command waits for a leader, and how often it checks, in simulated microseconds.
+const ELECTION_US_MAX = 3_000_000;
+const LEADER_CHECK_US = 20_000;
+
+/**
+ * Each command's function. A second parameter means that the command needs a value, which is the text after its `=`.
+ * @type {Record<string, (element: Element, value: string) => unknown>}
+ */
+export const CLUSTER_COMMANDS = {
+  crash: (element, servers) => parseServers(element, servers).forEach((server) => element.crash(server)),
+  restart: (element, servers) => parseServers(element, servers).forEach((server) => element.restart(server)),
+  "crash-leader": async (element) => element.crash(await seekToLeader(element)),
+  "restart-all": (element) => allServers(element).forEach((server) => element.restart(server)),
+  partition: (element, groups) => element.partition(groups.split("/").map((group) => parseServers(element, group))),
+  async "isolate-leader"(element) {
+    const isolated = await seekToLeader(element);
+    // A server that is in no group can reach nobody.
+    element.partition([allServers(element).filter((server) => server !== isolated)]);
+  },
+  heal: (element) => element.heal(),
+  write(element, pair) {
+    const [, key, value] = /^([^=]*)=(.*)/.exec(pair) ?? [];
+    element.write(key, value);
+  },
+  "switch-off": (element, ids) => parseRules(ids).forEach((id) => element.setRule(id, false)),
+  "switch-on": (element, ids) => parseRules(ids).forEach((id) => element.setRule(id, true)),
+};
+
+export class NoLeader extends Error {}
+
+export class NoRule extends RangeError {
+  /** @param {string} id */
+  constructor(id) {
+    super(`There is no rule "${id}".`);
+    this.id = id;
+  }
+}
+
+/** Waits until the events of a jump in time have been dispatched, so that they don't hide the next command's events. */
+export const waitForEvents = () => new Promise((done) => setTimeout(done));
+
+/**
+ * @param {Element} element
+ * @param {string} list For example, `1,2`, `S1,S2` or `infra1`.
+ */
+function parseServers(element, list) {
+  return list.split(",").map((word) => parseServer(element, word.trim()));
+}
+
+/**
+ * @param {Element} element
+ * @param {string} word A server's name, or its number with or without an `S`.
+ */
+function parseServer(element, word) {
+  const named = element.snapshot().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
+  return named?.id ?? Number(word.replace(/^s/i, ""));
+}
+
+/** @param {Element} element */
+const allServers = (element) => element.snapshot().servers.map(({ id }) => id);
+
+/**
+ * Throws if any rule is unknown, so that either all of them change or none does.
+ * @param {string} list For example, `majority,persist-vote`.
+ */
+function parseRules(list) {
+  const ids = list.split(",").map((id) => id.trim());
+  const unknown = ids.find((id) => !RULES.includes(id));
+  if (unknown !== undefined) throw new NoRule(unknown);
+  return ids;
+}
+
+/**
+ * Advances time until there is a leader, and returns its ID. If none is elected in time, rewinds and throws `NoLeader`.
+ * @param {Element} element
+ */
+async function seekToLeader(element) {
+  const { nowUs } = element.snapshot();
+  for (let passedUs = 0; passedUs <= ELECTION_US_MAX; passedUs += LEADER_CHECK_US) {
+    if (passedUs > 0) element.seek(nowUs + passedUs);
+    const { leader } = element.snapshot();
+    if (leader) return waitForEvents().then(() => leader);
+  }
+  element.seek(nowUs);
+  throw new NoLeader("There is no leader.");
+}

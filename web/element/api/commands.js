@@ -1,0 +1,175 @@
+// The commands that buttons and links can issue, such as `--crash-leader` or `--partition=1,2/3,4,5 --write=x=1`.
+//
+// A button's commands form a chain, which `runCommands` executes in order. A command can take a while:
+// `--until=S1 leads` plays until its goal is reached. A playground runs one chain at a time, so a new chain aborts the
+// previous one.
+//
+// `--skip-to=S1 leads` jumps to its goal instead. The commands before the last skip are "hidden": they only set the
+// scene, so they avoid `await` where they can, to keep the browser from drawing a frame in between.
+//
+// An `instance` is the state of one `<raft-playground>` element: its `playground` is the WebAssembly program, and its
+// `opener` loads examples. `ask` passes an instruction or a condition in the scenario language to the program.
+//
+// `CONTROL_COMMANDS` and `CLUSTER_COMMANDS` map each command's name to its function. `parseCommand` counts the
+// function's parameters: a command needs a value exactly if its function has a second parameter.
+
+import { CLUSTER_COMMANDS, NoLeader, NoRule, waitForEvents } from "./cluster-commands.js";
+import { BadPhrase, ask, playUntil } from "./phrases.js";
+
+/** @typedef {import("../lifecycle.js").Lifecycle} Lifecycle */
+
+// The next command follows these without a pause, because an animation frame in between would advance time.
+const IMMEDIATE_COMMANDS = ["do", "speed", "highlight"];
+
+/**
+ * Commands that control playback or choose what is shown. They return false after a failure that the playground has
+ * already reported.
+ * @type {Record<string, (instance: Lifecycle, value: string) => unknown>}
+ */
+const CONTROL_COMMANDS = {
+  play: ({ element }) => element.play(),
+  pause: ({ element }) => element.pause(),
+  step: ({ element }) => element.step(),
+  seek: ({ playground }, time) => playground?.change("at", time),
+  speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
+  highlight: ({ playground }, targets) => playground?.change("highlight", targets),
+  until: (instance, goal) => playUntil(instance, goal, chains.get(instance)?.signal),
+  "skip-to"(instance, goal) {
+    ask(instance, "skip-to", goal);
+    instance.element.pause();
+  },
+  do(instance, instruction) {
+    ask(instance, "do", instruction);
+    instance.playground?.resume();
+  },
+  reset({ element, opener }) {
+    element.reset();
+    return waitUntilOpened(opener);
+  },
+  example({ element, opener }, example) {
+    // These attributes would override the example.
+    for (const name of ["at", "step", "puzzle"]) element.removeAttribute(name);
+    element.setAttribute("example", example);
+    return waitUntilOpened(opener);
+  },
+};
+
+/**
+ * Per playground: the controller that aborts the running commands.
+ * @type {WeakMap<Lifecycle, AbortController>}
+ */
+const chains = new WeakMap();
+
+/**
+ * Runs commands in order. The first failure is shown and aborts the rest; a later call also aborts them.
+ * @param {Lifecycle} instance
+ * @param {string} commandLine For example, `--reset --until=S1 leads --crash=1`.
+ */
+export async function runCommands(instance, commandLine) {
+  // A value can contain spaces, so split only before the next `--name`.
+  const commands = commandLine.trim().split(/\s*(?=--[a-z])/);
+  const signal = startChain(instance);
+  // Clear the previous chain's failure.
+  instance.playground?.report("", "");
+  const lastSkip = commands.findLastIndex((command) => command.startsWith("--skip-to="));
+
+  for (const [nth, command] of commands.entries()) {
+    const isHidden = nth < lastSkip;
+    if (isHidden && command === "--reset") {
+      // Unlike a full reset, rewinding is synchronous.
+      const hasRewound = instance.opener.tryRewind();
+      if (hasRewound) continue;
+    }
+    signal.throwIfAborted();
+
+    let result;
+    try {
+      const { name, value } = parseCommand(command);
+      if (!isHidden && opensPassage(commands.slice(nth))) {
+        // Nothing is awaited, so the program gets the goal before it has drawn the instructions' result.
+        ask(instance, "do-and-play", value);
+        instance.playground?.resume();
+      } else if (name in CONTROL_COMMANDS) {
+        result = CONTROL_COMMANDS[name](instance, value);
+        if (!isHidden) {
+          result = await result;
+          if (!IMMEDIATE_COMMANDS.includes(name)) await waitForEvents();
+        } else if (result instanceof Promise) {
+          // A hidden command is awaited only if it is really asynchronous.
+          result = await result;
+        }
+      } else {
+        await CLUSTER_COMMANDS[name](instance.element, value);
+        // Let the reader see the effect.
+        instance.playground?.resume();
+      }
+    } catch (reason) {
+      showFailure(instance, command, reason);
+      throw reason;
+    }
+    if (result === false) throw new Error(`"${command}" failed.`);
+  }
+}
+
+/**
+ * Aborts the commands that are still running.
+ * @param {Lifecycle} instance
+ */
+export function abortCommands(instance) {
+  chains.get(instance)?.abort();
+}
+
+/**
+ * Whether commands begin with instructions that lead straight to an `--until`, which then shows them one by one.
+ * @param {string[]} commands
+ */
+function opensPassage(commands) {
+  const afterInstructions = commands.findIndex((command) => !command.startsWith("--do="));
+  return afterInstructions > 0 && commands[afterInstructions].startsWith("--until=");
+}
+
+/**
+ * Splits a command into its name and value. Throws if the name is unknown, or the value is missing or unexpected.
+ * @param {string} command For example, `--heal` or `--crash=2`.
+ */
+function parseCommand(command) {
+  const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
+  const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((commands) => Object.hasOwn(commands, name));
+  const needsValue = table?.[name].length === 2;
+  if (!table || needsValue !== Boolean(value)) throw new TypeError(`"${command}" is not a command.`);
+  return { name, value };
+}
+
+/**
+ * Aborts the previous call's commands and returns the abort signal for this call.
+ * @param {Lifecycle} instance
+ */
+function startChain(instance) {
+  abortCommands(instance);
+  const controller = new AbortController();
+  chains.set(instance, controller);
+  // This cancels the goal of an unfinished `--until`, and ends any waiting for the reader. A trace has neither.
+  if (!instance.opener.hasTrace) ask(instance, "forget", "");
+  return controller.signal;
+}
+
+/**
+ * Waits for the requested content, and returns whether it opened. Throws if something else was opened instead.
+ * @param {Lifecycle["opener"]} opener
+ */
+async function waitUntilOpened(opener) {
+  const outcome = await opener.resetOutcome;
+  if (outcome === "abandoned") throw new DOMException("The cluster was replaced.", "AbortError");
+  return outcome === "opened";
+}
+
+/**
+ * Shows why a command failed. An abort is no failure, and the playground has already shown a `BadPhrase`.
+ * @type {(instance: Lifecycle, command: string, reason: unknown) => void}
+ */
+function showFailure({ playground }, command, reason) {
+  const isAborted = reason instanceof DOMException && reason.name === "AbortError";
+  if (isAborted || reason instanceof BadPhrase) return;
+  if (reason instanceof NoRule) playground?.report("rule", reason.id);
+  else playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
+}

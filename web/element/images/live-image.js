@@ -1,0 +1,299 @@
+// Replaces one image with a live figure of the same width.
+//
+// An image shrinks with its column, but a figure keeps its text legible, so in a narrow column it is taller. It takes
+// that room at once, from the sizes in the image's file, and shows a copy of the image until the element has started.
+// If the author has limited the image's height, as on a slide, the figure is scaled to stay within that limit.
+//
+// The figure is a <raft-playground> in a box. Only `#fit` changes the box's height, so that the reader's place can be
+// kept. A strip stays until the reader asks to step through it, if it is legible.
+
+import loadingTexts from "texts:loading";
+
+import { heightLimitOf, placementStyles, withLoneCopy } from "./image-room.js";
+import rules from "./live-image.css";
+import { keepingPosition } from "./reading-position.js";
+import { wordsOf } from "../words.js";
+
+// A narrower figure has the phone's layout; see `height.css`.
+const WIDE_WIDTH_MIN = 520;
+// A scaled figure is laid out at least as wide as a phone's column.
+const NARROW_WIDTH_MIN = 358;
+// The room that a phone adds to an older image, which does not say how much it needs.
+const NARROW_EXTRA = 120;
+
+/** @type {CSSStyleSheet | undefined} */
+let sheet;
+
+export class LiveImage {
+  #originalSrc;
+  #box = Object.assign(document.createElement("span"), { className: "raft-figure" });
+  #element = /** @type {import("../element.js").RaftPlayground} */ (document.createElement("raft-playground"));
+  #copy = Object.assign(new Image(), { alt: "" });
+  /** @type {import("./image-file.js").Size} */
+  #size = { width: 0, height: 0, narrowHeight: 0, isResponsive: false };
+  #limit = { pixels: Infinity, isReached: false };
+  /**
+   * Measures the image again after a resize. Undefined if its room is just its column, or if it cannot be measured.
+   * @type {(() => void) | undefined}
+   */
+  #takeRoomAgain;
+  #isStrip = false;
+  #isPlaced = false;
+  #isRemoved = false;
+  /** The pending animation frame for `#refit`, or 0. */
+  #fitRequest = 0;
+  // `#refit` waits for the next frame, because resizing a box inside its own observer is reported as an error.
+  #requestFit = () => (this.#fitRequest ||= requestAnimationFrame(() => this.#refit()));
+  #resizeObserver = new ResizeObserver(this.#requestFit);
+
+  /**
+   * @param {HTMLImageElement} image
+   * @param {Element} holder The image, or the element around it that is to be replaced as a whole.
+   */
+  constructor(image, holder) {
+    this.image = image;
+    this.holder = holder;
+    this.#originalSrc = image.src;
+  }
+
+  /** Whether the page has removed, moved or changed the image. */
+  get isOutdated() {
+    const isApart = this.#isPlaced && this.holder.previousElementSibling !== this.#box;
+    return isApart || !this.image.isConnected || this.image.src !== this.#originalSrc;
+  }
+
+  get #isNarrow() {
+    return this.#element.offsetWidth < WIDE_WIDTH_MIN;
+  }
+
+  /** A strip is too small to read in a narrow column, unless its size is the author's choice. */
+  get #fitsStrip() {
+    return this.#limit.isReached || !this.#isNarrow;
+  }
+
+  /**
+   * Takes the image's place. Resolves once the reader has come near and the figure is live, or rejects if it cannot be.
+   * @param {import("./image-file.js").Source} source
+   * @param {import("./image-file.js").Size} size
+   */
+  async start(source, size) {
+    this.#size = size;
+    this.#isStrip = source.step === "strip";
+    this.#fillBox(source);
+    await waitUntilLoaded(this.#copy);
+    // The reader may have closed the tab or the section that has the image.
+    await waitUntilShown(this.image);
+    if (this.#isRemoved) return;
+
+    keepingPosition(this.image, () => this.#place());
+    await this.#waitUntilOpen();
+    if (this.#isStrip && this.#fitsStrip) this.#offerSteps();
+    else if (this.#isStrip) this.#copy.remove();
+  }
+
+  remove() {
+    this.#isRemoved = true;
+    this.#resizeObserver.disconnect();
+    removeEventListener("resize", this.#requestFit);
+    const restoreImage = () => {
+      this.#box.remove();
+      return this.image;
+    };
+    if (this.#box.offsetWidth && !this.isOutdated) keepingPosition(this.#box, restoreImage);
+    else restoreImage();
+  }
+
+  /** @param {import("./image-file.js").Source} source */
+  #fillBox({ script, step, lang }) {
+    const { image } = this;
+    const box = this.#box;
+    const element = this.#element;
+    // If the script starts indented, add a line break, so that the element strips that indentation from every line.
+    element.setAttribute("scenario", /^[ \t]/.test(script) ? `\n${script}` : script);
+    // An element that contains an image waits at step 1 by default. A strip is outside it, so the step must be set.
+    if (step !== 1) element.setAttribute("step", step === "strip" ? "1" : String(step));
+    // The image prints, so the element need not download anything in advance.
+    element.setAttribute("loading", "lazy");
+    // English is the default rather than the author's choice, so such a figure follows the page.
+    const language = lang === "en" ? image.closest("[lang]")?.getAttribute("lang") : lang;
+    if (language) element.lang = language;
+
+    const { width, height } = this.#size;
+    Object.assign(this.#copy, { src: image.src, width, height });
+    (this.#isStrip ? box : element).append(this.#copy);
+    Object.assign(box, { role: "figure", ariaLabel: image.alt || null });
+    box.append(element);
+  }
+
+  /** Puts the box in the image's place, and returns it. */
+  #place() {
+    const { image } = this;
+    const box = this.#box;
+    const wasAlone = image === this.holder && image.matches(":only-child") && image.parentElement !== document.body;
+    this.#takeRoom(image, () => {
+      this.holder.before(box);
+      adoptRules();
+    });
+    this.#isPlaced = true;
+    if (this.#limit.pixels < Infinity || box.style.flex) {
+      this.#takeRoomAgain = this.#chooseMeasurement(wasAlone);
+      addEventListener("resize", this.#requestFit);
+      if (box.parentElement) this.#resizeObserver.observe(box.parentElement);
+    }
+    for (const target of [box, this.#element, image]) this.#resizeObserver.observe(target);
+    return this.#fit();
+  }
+
+  /**
+   * Finds a way to measure the image that gives the same limit as before the box was added.
+   * @param {boolean} wasAlone Whether a rule such as `img:only-child` can have applied, which it no longer does.
+   */
+  #chooseMeasurement(wasAlone) {
+    const { image } = this;
+    const { classList } = this.#box;
+    const hasSameLimit = (/** @type {HTMLImageElement} */ one) => heightLimitOf(one).pixels === this.#limit.pixels;
+    classList.add("raft-measuring");
+    const isMeasurable = hasSameLimit(image);
+    classList.remove("raft-measuring");
+    if (isMeasurable) {
+      return () => {
+        classList.add("raft-measuring");
+        this.#takeRoom(image, () => classList.remove("raft-measuring"));
+      };
+    }
+    if (!wasAlone || !withLoneCopy(image, hasSameLimit)) return undefined;
+    return () => withLoneCopy(image, (copy) => this.#takeRoom(copy));
+  }
+
+  /**
+   * Measures the image, and gives the box its position and size.
+   * @param {HTMLImageElement} image
+   * @param {() => void} [swap] Shows the box instead of the image.
+   */
+  #takeRoom(image, swap) {
+    const box = this.#box;
+    const { offsetWidth, offsetHeight } = image;
+    this.#limit = heightLimitOf(image);
+    // The page must not get shorter even for a moment, or it could lose its scroll position.
+    Object.assign(box.style, placementStyles(image, this.#size.width), { height: `${offsetHeight}px` });
+    swap?.();
+    // The page sizes images in a way that other boxes don't share, as by their height or in a flex row.
+    if (Math.abs(box.offsetWidth - offsetWidth) > 1) {
+      Object.assign(box.style, { width: `${offsetWidth}px`, maxWidth: "none", flex: "none" });
+    }
+  }
+
+  #refit() {
+    const box = this.#box;
+    this.#fitRequest = 0;
+    // A site may hide one of two images, for example in one theme.
+    box.hidden = !this.image.offsetWidth;
+    if (!box.offsetWidth) return;
+    keepingPosition(box, () => {
+      this.#takeRoomAgain?.();
+      return this.#fit();
+    });
+  }
+
+  /** Gives the box the height that the figure needs at its current width, up to the limit, and returns the box. */
+  #fit() {
+    const box = this.#box;
+    const element = this.#element;
+    const { width, height, narrowHeight, isResponsive } = this.#size;
+    const { pixels: limit, isReached } = this.#limit;
+    const imageHeight = (height * box.offsetWidth) / width;
+    // A strip's height says nothing about one step's, so the element chooses its own.
+    const [wide, narrow] = this.#isStrip ? [0, 0] : [Math.max(height, imageHeight), height + NARROW_EXTRA];
+    const wanted = box.offsetWidth < WIDE_WIDTH_MIN ? narrowHeight || narrow : wide;
+    const isScaled = isReached || wanted > limit;
+    const stepSize = this.#isStrip ? { ...this.#size, height: narrowHeight || height } : this.#size;
+    const scale = isScaled ? scaleWithin(box.offsetWidth, limit, stepSize) : 1;
+    const reserved = isScaled ? limit / scale : wanted;
+    box.style.setProperty("--layout-width", `${100 / scale}%`);
+    box.style.setProperty("--raft-reserved", reserved ? `${reserved}px` : "");
+    const keepsCopyHeight = this.#isNarrow ? isResponsive : isScaled && !this.#isStrip;
+    box.style.setProperty("--copy-height", keepsCopyHeight ? `${height}px` : "auto");
+    box.style.setProperty("--strip-fit", this.#fitsStrip ? "contain" : "cover");
+
+    // The element can outgrow what is reserved. Only its scale follows, because a new width would change its height.
+    const needed = Math.max(reserved, element.offsetHeight);
+    element.style.scale = isScaled || needed > limit ? String(limit / needed) : "";
+    const showsStrip = this.#isStrip && this.#copy.isConnected && this.#fitsStrip;
+    box.style.height = `${isScaled ? limit : Math.min(limit, showsStrip ? imageHeight : needed)}px`;
+    return box;
+  }
+
+  /** Waits until the element is ready. Throws its first error if it could not open the scenario. */
+  async #waitUntilOpen() {
+    const box = this.#box;
+    const element = this.#element;
+    // The page has not asked for this element, so keep its errors from the page's listeners.
+    const silence = (/** @type {Event} */ event) => event.stopPropagation();
+    box.addEventListener("raft-error", silence);
+    // Asking for `ready` first would start the element before the reader is near.
+    const { detail } = /** @type {CustomEvent} */ (await firstEvent(box, ["raft-ready", "raft-error"]));
+    await element.ready;
+    box.removeEventListener("raft-error", silence);
+    if (!element.snapshot().example) throw new Error(detail.message);
+  }
+
+  /** Lets a click on the strip, or on a button above it, replace the strip with the live figure. */
+  #offerSteps() {
+    const textContent = wordsOf(this.#element.snapshot().lang, loadingTexts)("step_through");
+    const button = Object.assign(document.createElement("button"), { type: "button", textContent });
+    const showSteps = () => {
+      const hadFocus = document.activeElement === button;
+      button.remove();
+      this.#copy.remove();
+      // The click may have been far down the strip.
+      this.#fit().scrollIntoView({ block: "nearest", behavior: "instant" });
+      const playground = this.#element.shadowRoot?.querySelector(".playground");
+      if (hadFocus && playground instanceof HTMLElement) playground.focus({ preventScroll: true });
+    };
+    this.#box.append(button);
+    this.#box.addEventListener("click", showSteps, { once: true });
+  }
+}
+
+/**
+ * The scale at which a figure fits a box. It is the image's own scale, unless a phone's layout suits the box.
+ * @type {(boxWidth: number, boxHeight: number, size: import("./image-file.js").Size) => number}
+ */
+function scaleWithin(boxWidth, boxHeight, { width, height, narrowHeight }) {
+  const narrowScale = Math.min(1, boxWidth / NARROW_WIDTH_MIN, boxHeight / (narrowHeight || height + NARROW_EXTRA));
+  return boxWidth / narrowScale < WIDE_WIDTH_MIN ? narrowScale : Math.min(boxWidth / width, boxHeight / height);
+}
+
+/** @type {(target: EventTarget, names: string[]) => Promise<Event>} */
+const firstEvent = (target, names) =>
+  new Promise((done) => names.forEach((name) => target.addEventListener(name, done, { once: true })));
+
+/** @param {HTMLImageElement} image */
+export async function waitUntilLoaded(image) {
+  if (!image.complete) await firstEvent(image, ["load", "error"]);
+}
+
+function adoptRules() {
+  sheet ??= new CSSStyleSheet();
+  // WebKit does not always restyle an image that gets a new sibling, but it does when the rules are replaced.
+  sheet.replaceSync(rules);
+  if (!document.adoptedStyleSheets.includes(sheet)) {
+    document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  }
+}
+
+/**
+ * Resolves once an element has a size.
+ * @param {HTMLElement} element
+ */
+export async function waitUntilShown(element) {
+  if (element.offsetWidth) return;
+  await new Promise((done) => {
+    const observer = new ResizeObserver(() => {
+      if (!element.offsetWidth) return;
+      observer.disconnect();
+      requestAnimationFrame(done);
+    });
+    observer.observe(element);
+  });
+}

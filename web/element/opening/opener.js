@@ -1,0 +1,385 @@
+// Opens an element's content: an example, a scenario, a recording or a trace.
+//
+// The request comes from the element's attributes (`openInitialContent` and `reset`), or from a link or a file of the
+// reader's.
+//
+// Opening takes two steps. This class fetches or unpacks the content and hands it to the playground. The playground
+// later reports the outcome in a notice, for which `notices.js` calls `onSettled` or `abandon`. Requests can overlap,
+// so they are numbered, and content that arrives after a later request is dropped.
+//
+// The "playground" is the WebAssembly program. Its `change(name, value)` applies an attribute's value and returns
+// whether it could. The "failure table" is a panel that shows how the cluster copes with each outage of its zones.
+
+import loadingTexts from "texts:loading";
+
+import { linkedExample, linksToTable, queryOptions } from "./address.js";
+import { saveChoice } from "../full-page/choices.js";
+import { guessEncoding } from "./encoding.js";
+import { addEntry as addHistoryEntry } from "../full-page/history.js";
+import { parseLink, repairLink } from "./link-parser.js";
+import { requestedContent } from "../api/options.js";
+import { exampleOrigin, formatScenarioFile, pack, parseScenarioFile, unpack } from "./scenario.js";
+import { downloadScript, tooLarge } from "./script-file.js";
+import { openClass, openEditor } from "../full-page/teaching.js";
+import { openTraceUrl } from "./traces.js";
+import { wordsOf } from "../words.js";
+
+/** @typedef {"opened" | "failed" | "abandoned"} Outcome */
+
+// The fragment of a link to a puzzle, an example or a recording.
+const LINK_FRAGMENT = /#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g;
+
+export class Opener {
+  // The open example and its step, as in `split-vote&step=2`.
+  example = "";
+  hasTrace = false;
+  /**
+   * The open trace, encoded for a link. Empty if the trace is too long.
+   * @type {string | undefined}
+   */
+  traceCode;
+  // The URL that the open trace was fetched from. Empty if it came from a file or was embedded in a link.
+  traceUrl = "";
+  /**
+   * Resolves when `reset` has finished opening its content.
+   * @type {Promise<Outcome>}
+   */
+  resetOutcome = Promise.resolve("opened");
+  /**
+   * Set only while a `reset` is pending.
+   * @type {((outcome: Outcome) => void) | undefined}
+   */
+  #resolveReset;
+  // Whether the link to the latest recording asks for the failure table.
+  #opensTable = false;
+  /** @type {{ src: string, text: Promise<string> } | undefined} */
+  #scriptDownload;
+  // The number of the latest request to open something.
+  #latestRequest = 0;
+  #instance;
+
+  /** @param {import("../lifecycle.js").Lifecycle} instance */
+  constructor(instance) {
+    this.#instance = instance;
+  }
+
+  get #words() {
+    return wordsOf(this.#instance.locale.lang, loadingTexts);
+  }
+
+  /** Whether the element is in the document. Once removed, it must ignore URL changes and dropped files. */
+  isInPage() {
+    return this.#instance.element.isConnected;
+  }
+
+  /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
+  openInitialContent() {
+    const { element, detachedState, isPage } = this.#instance;
+
+    // An element that was removed from the page and put back reopens what it showed before.
+    if (detachedState) {
+      // A scenario that is too long for a link has no ID to open it by, so it comes from the attributes again.
+      const lacksId = detachedState.snapshot.example?.id === "";
+      if (lacksId) return this.#openFirstOf(requestedContent(element));
+      return this.#openFirstOf({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
+    }
+
+    // On the full page, an example in the URL overrides the one in the attributes.
+    const example = isPage && linkedExample();
+    const wanted = requestedContent(element);
+    return this.#openFirstOf(example ? { ...wanted, example } : wanted);
+  }
+
+  /**
+   * Restarts from the state that the attributes describe.
+   * @param {import("../web.js").Playground} playground
+   */
+  reset(playground) {
+    const { element } = this.#instance;
+    this.cancel();
+    if (!element.hasAttribute("autoplay")) playground.pause();
+    playground.change("highlight", element.getAttribute("highlight") ?? "");
+    this.#opensTable = false;
+
+    this.resetOutcome = new Promise((resolve) => (this.#resolveReset = resolve));
+    const wanted = requestedContent(element);
+    const isOpening = this.#openFirstOf(wanted);
+    if (isOpening) return;
+
+    // Nothing has to be loaded: the cluster starts from a recording or a seed.
+    const code = wanted.code ?? element.getAttribute("state");
+    const seed = element.getAttribute("seed") ?? "";
+    const isValid = code ? playground.change("state", code) : playground.change("seed", seed);
+    this.onSettled(isValid ? "recording" : undefined);
+  }
+
+  /** Gives up whatever is still loading, because an API call or a link is about to replace the cluster. */
+  cancel() {
+    this.#instance.playground?.cancelOpening();
+    this.abandon();
+  }
+
+  /** Stops waiting for whatever is still loading. Unlike `cancel`, it does not tell the playground to stop. */
+  abandon() {
+    this.#latestRequest++;
+    this.#resolveReset?.("abandoned");
+    this.#resolveReset = undefined;
+    this.#instance.onContentSettled();
+  }
+
+  /** Like `reset`, but synchronous. Returns false unless the attributes' scenario is still open. */
+  tryRewind() {
+    const { element, playground, mount } = this.#instance;
+    const { src, scenario, example } = requestedContent(element);
+    const asksForScenario = (src || scenario) && !example;
+    const isResetPending = Boolean(this.#resolveReset);
+    if (!asksForScenario || isResetPending) return false;
+
+    // An embedded scenario is shown in the article layout.
+    const showsScenario = Boolean(mount?.querySelector(".article"));
+    if (!showsScenario || !playground) return false;
+
+    const hasRewound = playground.change("step", "1");
+    if (!hasRewound) return false;
+
+    playground.change("highlight", element.getAttribute("highlight") ?? "");
+    this.goToStart();
+    return true;
+  }
+
+  /**
+   * Starts to open the content that takes precedence. Returns whether there is any.
+   * @param {Partial<ReturnType<typeof requestedContent>>} wanted
+   */
+  #openFirstOf({ trace, example, src, scenario }) {
+    if (trace) openTraceUrl(trace, this);
+    else if (example) this.openExample(example);
+    else if (src) this.#openScript(src);
+    else if (scenario) this.openScenario(scenario);
+    return Boolean(trace || example || src || scenario);
+  }
+
+  /** @param {string} src */
+  #openScript(src) {
+    const isLatest = this.#beginRequest();
+    this.fetchScript(src).then(
+      (text) => isLatest() && this.openScenario(text),
+      ({ message }) => isLatest() && this.#instance.playground?.notOpened(message),
+    );
+  }
+
+  /** Supersedes all earlier requests. Returns a function that tells whether the new one is still the latest. */
+  #beginRequest() {
+    const request = ++this.#latestRequest;
+    return () => request === this.#latestRequest;
+  }
+
+  /**
+   * Loads a scenario from the page's own origin. Printing and starting over share that download, unless it has failed.
+   * @param {string} src
+   */
+  fetchScript(src) {
+    if (this.#scriptDownload?.src !== src) {
+      this.#scriptDownload = { src, text: downloadScript(src, this.#words) };
+      this.#scriptDownload.text.catch(() => (this.#scriptDownload = undefined));
+    }
+    return this.#scriptDownload.text;
+  }
+
+  /**
+   * Called when opening has finished. `kind` is missing if it failed.
+   * @param {"example" | "trace" | "recording"} [kind]
+   */
+  onSettled(kind) {
+    if (kind) this.#instance.shadow.setUnopened(false);
+    if (kind === "trace") this.#startTrace();
+    if (kind === "recording") this.#openLinkedTable();
+
+    // Only content that `reset` asked for starts at the position in the attributes.
+    const resolveReset = this.#resolveReset;
+    if (!resolveReset) return;
+    this.#resolveReset = undefined;
+    if (kind) this.goToStart();
+    resolveReset(kind ? "opened" : "failed");
+  }
+
+  /** Applies the attributes `speed` and `autoplay` to a trace that has just opened. */
+  #startTrace() {
+    const { element, playground, detachedState } = this.#instance;
+    this.hasTrace = true;
+    const speed = element.getAttribute("speed");
+    if (speed) playground?.change("speed", speed);
+    // Autoplay is for the trace in the attribute, and does not start over when the element is put back in the page.
+    if (element.hasAttribute("autoplay") && element.getAttribute("trace") && !detachedState) {
+      playground?.seek(0);
+      playground?.play();
+    }
+  }
+
+  /** Goes to the `step` and the time `at` in the attributes, and opens the failure table if requested. */
+  goToStart() {
+    const { element, playground, isPage } = this.#instance;
+    // A URL's fragment decides whether the table opens. Without a fragment, a query that sets up zones opens it.
+    const urlAsksForTable = isPage && (location.hash ? linksToTable() : queryOptions().has("zones"));
+    if (urlAsksForTable || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
+
+    // A figure with a `src` or a placeholder image starts paused at its first caption, instead of playing up to it.
+    const isStill = (element.hasAttribute("src") || this.#instance.shadow.poster) && !element.hasAttribute("autoplay");
+    const step = element.getAttribute("step");
+    if (step) playground?.change("step", step);
+    else if (isStill && playground?.snapshot().playing) playground.change("step", "1");
+
+    const at = element.getAttribute("at");
+    const hasMoved = at && playground?.change("at", at);
+    if (!element.hasAttribute("autoplay")) {
+      // Otherwise an example would keep playing to its next caption.
+      if (hasMoved) playground?.pause();
+    } else if (!isPage && (step || element.hasAttribute("state"))) {
+      // A step and a shared moment open paused. The full page always has `autoplay`, so there they stay paused.
+      if (!matchMedia("(prefers-reduced-motion: reduce)").matches) playground?.play();
+    }
+  }
+
+  /**
+   * The URL or the fragment that opens the current trace again. Empty without a trace, or for a file too long for a
+   * link.
+   */
+  traceAddress() {
+    if (!this.hasTrace) return "";
+    return this.traceUrl || (this.traceCode ? `#trace=${this.traceCode}` : "");
+  }
+
+  /**
+   * Opens a built-in example, or a scenario that is packed into its ID.
+   * @param {import("../web.js").Target} target
+   */
+  openExample(target) {
+    const isLatest = this.#beginRequest();
+    if (exampleOrigin(target.id) === "built-in") this.#instance.playground?.openExample(target);
+    else unpack(target.id).then((text) => isLatest() && this.#instance.playground?.playScenario(text, target));
+  }
+
+  /**
+   * Opens the link in a text. Returns whether there is one.
+   * @param {string} text
+   */
+  tryOpenLink(text) {
+    const { example, code } = parseLink(text);
+    if (example) {
+      this.openExample(example);
+    } else if (code) {
+      addHistoryEntry(this.#instance);
+      // Otherwise a reload would replace the recording with whatever the URL pointed to before.
+      if (this.#instance.isPage) saveChoice(["recording", code]);
+      const opensTable = /[?&]failure-table/.test(repairLink(text));
+      this.openRecording(code, opensTable);
+    }
+
+    const hasLink = Boolean(example ?? code);
+    if (hasLink) this.openLesson(text);
+    return hasLink;
+  }
+
+  /**
+   * Opens the lesson that a link belongs to, if any.
+   * @param {string} link
+   */
+  openLesson(link) {
+    this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${repairLink(link)}`));
+  }
+
+  /** Opens the class list, in which a teacher checks the links that students have handed in. */
+  openClass() {
+    this.#instance.playground?.openClass();
+  }
+
+  get isClassListOpen() {
+    return Boolean(this.#instance.mount?.querySelector("dialog.class[open]"));
+  }
+
+  /**
+   * Opens a text as a class list if that is open already, or if the text has several links, or the same link on several
+   * lines. Returns whether it did.
+   * @param {import("../web.js").ClassFile} file
+   */
+  tryOpenClassList(file) {
+    const lines = repairLink(file.text).split(/[\r\n]/);
+    const links = lines.flatMap((line) => [...new Set(line.match(LINK_FRAGMENT))]);
+    if (!file.text || (!this.isClassListOpen && links.length < 2)) return false;
+
+    this.#instance.whenReady(() => openClass(this.#instance, file));
+    return true;
+  }
+
+  /**
+   * Opens a recording once the playground is ready, along with the failure table if `opensTable` is set.
+   * @param {string} code
+   */
+  openRecording(code, opensTable = false) {
+    this.#opensTable = opensTable;
+    this.#instance.whenReady(() => {
+      this.cancel();
+      this.#instance.playground?.change("state", code);
+      this.#openLinkedTable();
+    });
+  }
+
+  /** A short recording opens immediately and a long one only after its replay, so both paths call this. */
+  #openLinkedTable() {
+    if (this.#opensTable) this.#instance.playground?.change("failure-table", "true");
+  }
+
+  /**
+   * Opens a scenario. Its ID is its packed text, so that a link can carry it.
+   * @param {string} file The script, perhaps with a first line that names the step to open at.
+   */
+  openScenario(file) {
+    const { text, step } = parseScenarioFile(file);
+    const isLatest = this.#beginRequest();
+    // A scenario that is too long for a link has no ID.
+    pack(text)
+      .catch(() => "")
+      .then((id) => isLatest() && this.#instance.playground?.playScenario(text, { id, step }));
+  }
+
+  /**
+   * Opens the script of a figure's image at the image's step, and on the full page also in the editor.
+   * @param {string} name
+   * @param {import("../images/image-file.js").Source | undefined} source
+   */
+  async openImage(name, source) {
+    const instance = this.#instance;
+    if (!source) {
+      instance.playground?.notOpened(this.#words("script_not_read", name, this.#words("image_without_script")));
+      return;
+    }
+
+    const { text } = parseScenarioFile(source.script);
+    // A strip is an image of all steps, so it opens at the first.
+    const step = source.step === "strip" ? "1" : String(source.step);
+    this.openScenario(formatScenarioFile(text, step));
+    if (instance.isPage) await openEditor(instance, { script: text });
+  }
+
+  /** @param {string} name the name of a scenario that is too large to read */
+  refuseScenario(name) {
+    this.#instance.playground?.notOpened(this.#words("script_not_read", name, tooLarge(this.#words).message));
+  }
+
+  /**
+   * Lets the program detect the file's type and open it.
+   * @param {Omit<import("../web.js").ShortFile, "guess">} file
+   */
+  async openShortFile(file) {
+    const isLatest = this.#beginRequest();
+    const guess = await guessEncoding(file.bytes);
+    if (isLatest()) this.#instance.playground?.openFile({ ...file, guess });
+  }
+
+  /** @param {import("../web.js").TraceSource} source */
+  openTrace(source) {
+    this.#latestRequest++;
+    addHistoryEntry(this.#instance);
+    this.#instance.playground?.readTrace(source);
+  }
+}

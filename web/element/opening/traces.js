@@ -1,0 +1,137 @@
+// Opens a trace, which is another implementation's event log, from a file, a URL or a link that embeds it.
+//
+// A trace can be huge, so the WebAssembly program pulls it in chunks from a `TraceSource`. The element's `Opener` hands
+// that source to the program, and remembers the trace's URL and its "code": the trace as text that fits into a link.
+
+import { originOf } from "./link-parser.js";
+
+/** @typedef {import("./opener.js").Opener} Opener */
+
+// A file larger than this can only be opened as a trace, and is never packed into a link.
+export const SHORT_FILE_BYTES_MAX = 2_000_000;
+
+// A trace in a link is gzipped and base64url-encoded. `crates/raft-trace-check/src/link.rs` uses the same format and
+// limit.
+const TRACE_LINK = /(?:#|%23)trace(?:=|%3D)([\w-]*)/i;
+
+// The most characters that an encoded trace can take in a link.
+export const CODE_LEN_MAX = 16_000;
+
+/** @type {(name: string, trace: Blob, opener: Opener) => void} */
+export function openTraceBlob(name, trace, opener) {
+  opener.openTrace(traceSource(name, opener, async () => ({ stream: trace.stream(), size: trace.size })));
+}
+
+/**
+ * Opens a trace from a same-origin URL, or one embedded in a link.
+ * @param {string} traceUrl
+ * @param {Opener} opener
+ */
+export function openTraceUrl(traceUrl, opener) {
+  const wasEmbedded = openTraceLink(traceUrl, opener);
+  if (wasEmbedded) return;
+
+  // The trace is named after the last segment of the URL's path.
+  const name = traceUrl.split(/[?#]/)[0].split("/").pop() || traceUrl;
+  // The program refuses another origin. An invalid URL has no origin, and is left to fail when it is fetched.
+  const isElsewhere = (originOf(traceUrl, document.baseURI) ?? location.origin) !== location.origin;
+  opener.openTrace({ ...traceSource(name, opener, () => fetchTrace(traceUrl), traceUrl), isElsewhere });
+}
+
+/** @param {string} traceUrl */
+async function fetchTrace(traceUrl) {
+  const response = await fetch(traceUrl);
+  if (!response.ok || !response.body) throw new Error(`${response.status} ${response.statusText}`);
+  // The length of a compressed response says nothing about the trace's size.
+  const size = response.headers.get("content-encoding") ? null : response.headers.get("content-length");
+  return { stream: response.body, size: size ? Number(size) : undefined };
+}
+
+/**
+ * Opens the trace in a link. Returns whether the text contains one.
+ * @param {string} text
+ * @param {Opener} opener
+ */
+export function openTraceLink(text, opener) {
+  const code = TRACE_LINK.exec(text)?.[1];
+  if (code === undefined) return false;
+
+  openTraceBlob("trace.jsonl", new Blob([decodeBase64Url(code)]), opener);
+  return true;
+}
+
+/** @param {string} code */
+function decodeBase64Url(code) {
+  // A truncated link can end in a character that doesn't complete a byte. The trace reader reports the truncation.
+  const whole = code.length % 4 === 1 ? code.slice(0, -1) : code;
+  const binary = atob(whole.replaceAll("-", "+").replaceAll("_", "/"));
+  return Uint8Array.from(binary, (byte) => byte.charCodeAt(0));
+}
+
+/**
+ * Removes a closed trace from the URL, or a reload would reopen it.
+ * @param {Opener} opener
+ */
+export function forgetClosedTrace(opener) {
+  // `traceCode` is undefined until a trace has been accepted, so a link whose trace is still loading stays.
+  const isClosed = opener.traceCode !== undefined && !opener.hasTrace;
+  if (isClosed && TRACE_LINK.test(location.hash)) history.replaceState(history.state, "", location.href.split("#")[0]);
+}
+
+/**
+ * Wraps a stream so that the program can read it in chunks. A short trace's chunks are also kept, so that it can be
+ * packed into a link once the program has accepted it.
+ * @param {string} name
+ * @param {Opener} opener
+ * @param {() => Promise<{ stream: ReadableStream<Uint8Array<ArrayBuffer>>, size?: number }>} open
+ * @param {string} url Where the stream comes from, if it has a URL.
+ * @returns {import("../web.js").TraceSource}
+ */
+function traceSource(name, opener, open, url = "") {
+  /** @type {ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined} */
+  let reader;
+  /** @type {Uint8Array<ArrayBuffer>[]} */
+  const keptChunks = [];
+  let bytesRead = 0;
+  return {
+    name,
+    async open() {
+      const { stream, size } = await open();
+      reader = stream.getReader();
+      return size;
+    },
+    async next() {
+      const chunk = (await reader?.read())?.value;
+      bytesRead += chunk?.length ?? 0;
+      if (chunk && bytesRead <= SHORT_FILE_BYTES_MAX) keptChunks.push(chunk);
+      return chunk;
+    },
+    stop: async () => reader?.cancel(),
+    // Compress in advance: Safari only allows copying during a click, which leaves no time to await anything.
+    async accept() {
+      const hasAllChunks = bytesRead <= SHORT_FILE_BYTES_MAX;
+      // An empty code means that the trace cannot be put into a link.
+      opener.traceCode = hasAllChunks ? await packTrace(new Blob(keptChunks)).catch(() => "") : "";
+      opener.traceUrl = url;
+    },
+  };
+}
+
+/**
+ * Encodes a trace for a link. Returns an empty string if it is too long.
+ * @param {Blob} trace
+ */
+async function packTrace(trace) {
+  // Every gzip file starts with the same two bytes.
+  const [first, second] = new Uint8Array(await trace.slice(0, 2).arrayBuffer());
+  const isGzipped = first === 0x1f && second === 0x8b;
+  const packed = isGzipped ? trace.stream() : trace.stream().pipeThrough(new CompressionStream("gzip"));
+  const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
+
+  // Base64 needs four characters for three bytes.
+  if (bytes.length * 4 > CODE_LEN_MAX * 3) return "";
+  return btoa(String.fromCharCode(...bytes))
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
+}

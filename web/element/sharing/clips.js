@@ -1,0 +1,117 @@
+// Loads the code for clips and strips (`web/clips/`) when it is first used, and connects it to the program.
+//
+// The dialog for clips and strips also makes figures.
+//
+// `opener.example` names the open example and its position, as in `split-vote&step=2`. It is empty if none is open.
+
+import { targetKind } from "../opening/link-parser.js";
+import { describeEmbedding, fragmentLink, traceLink } from "./links.js";
+import { loadScript } from "../loading/loader.js";
+import { loadProgram } from "../loading/program.js";
+import { sourceOf } from "./save.js";
+import { exampleOrigin, unpack } from "../opening/scenario.js";
+import { withTool } from "../full-page/teaching.js";
+
+/** @typedef {import("../lifecycle.js").Lifecycle} Lifecycle */
+
+/**
+ * The `ClipDialog` that fills each playground's `<dialog>`, kept for the next time it opens.
+ * @type {WeakMap<Element, any>}
+ */
+const dialogs = new WeakMap();
+
+/**
+ * Opens the dialog that makes a clip, a strip or a figure of what the playground shows.
+ * @param {Lifecycle} instance
+ * @param {"clip" | "strip" | "figure"} kind
+ * @param {boolean} wasPlaying Whether to resume when the dialog closes.
+ */
+export async function openClipDialog(instance, kind, wasPlaying) {
+  const { element, opener } = instance;
+  // The dialog links to a moment by its URL fragment. A trace's moments have none, so it links to the whole trace.
+  const linkTo = (/** @type {string} */ fragment) => (fragment ? fragmentLink(fragment) : traceLink(opener));
+  await withTool(instance, "dialog.clip", async (dialogElement, playground) => {
+    const { ClipDialog } = await loadScript("clip.js");
+    if (!dialogs.has(dialogElement)) dialogs.set(dialogElement, new ClipDialog(dialogElement));
+    const dialog = dialogs.get(dialogElement);
+
+    // A figure is offered as an HTML element and, if possible, as an image.
+    const figure = kind === "figure" ? await embeddingOf(instance) : undefined;
+    const image = figure && (await imageOf(instance, figure));
+    // Whether the page is served from the playground's own folder.
+    const isInFolder = Boolean(dialogElement.closest(".in-folder"));
+    dialog.open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder, figure, image });
+    if (wasPlaying) dialogElement.addEventListener("close", () => element.play(), { once: true });
+  });
+}
+
+/**
+ * Describes the element that embeds the current content. An example is embedded from its first caption, with its script
+ * if it is not built in. Any other cluster is embedded at the current moment.
+ * @param {Lifecycle} instance
+ */
+export async function embeddingOf({ element, opener }) {
+  const [id] = opener.example.split("&");
+  const isPuzzle = targetKind(opener.example) === "puzzle";
+  // A puzzle has no steps.
+  const firstStep = isPuzzle ? id : `${id}&step=1`;
+  const embedded = { ...describeEmbedding(element, id ? firstStep : ""), nowUs: element.snapshot().nowUs };
+
+  // A teacher's task cannot be spelled out in attributes, so its link is embedded unchanged.
+  if (!id || embedded.hasTask) return { ...embedded, script: undefined };
+  const script = exampleOrigin(id) === "custom" ? await unpack(id) : undefined;
+
+  // Spell out the example in readable attributes. An inline script takes the place of the ID.
+  const attributes = Object.entries(embedded.attributes).filter(([name]) => name !== "example" && name !== "puzzle");
+  if (!script) attributes.unshift([targetKind(opener.example), id]);
+  if (!isPuzzle) attributes.push(["step", "1"]);
+  return { ...embedded, attributes: Object.fromEntries(attributes), script };
+}
+
+/**
+ * What the dialog needs for a figure's image: the open example's script, or else one that reproduces the cluster.
+ * @param {Lifecycle} instance
+ * @param {Awaited<ReturnType<typeof embeddingOf>>} embedded
+ */
+export async function imageOf(instance, { attributes, hasTask }) {
+  const { element, opener } = instance;
+  const isPuzzle = opener.example && targetKind(opener.example) === "puzzle";
+  // An image cannot carry a task or open the failure table, and a puzzle's script would give its solution away.
+  if (hasTask || "failure-table" in attributes || isPuzzle) return undefined;
+
+  const [id] = opener.example.split("&");
+  const [program, exampleScript] = await Promise.all([loadProgram(), id ? sourceOf(id) : ""]);
+  const { names, example } = element.snapshot();
+  /** @param {string} text */
+  const withServerNames = (text) => (names.length > 0 ? program.withHeading(text, "names", names.join(", ")) : text);
+
+  /** @param {number} [untilUs] Where a generated script ends. The default is the current time. */
+  const script = (untilUs) => {
+    if (!exampleScript) return withServerNames(instance.requirePlayground().script(untilUs));
+    // An example's script already has its own names, unless the attribute overrides them.
+    return attributes.names ? withServerNames(exampleScript) : exampleScript;
+  };
+
+  // The image shows an example at its current step, and a generated script at its first.
+  const step = exampleScript && example?.step ? example.step : 1;
+  return { web: program, script, step };
+}
+
+/**
+ * Implements the element's `toGIF` and `toStrip` methods.
+ * @param {Lifecycle} instance
+ * @param {"toGIF" | "toStrip"} method
+ * @param {unknown} options
+ * @returns {Promise<Blob>}
+ */
+export async function makeFile(instance, method, options) {
+  await instance.element.ready;
+  // Copy the history first, because the cluster keeps playing while the script loads.
+  const clip = instance.requirePlayground().clip();
+  try {
+    const makers = await loadScript("clip.js");
+    return await makers[method](clip, options);
+  } finally {
+    clip.free();
+  }
+}

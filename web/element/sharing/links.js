@@ -1,0 +1,190 @@
+// Builds the link to an element's current state, and the HTML that embeds that state in another page.
+//
+// Throughout this file, `example` is the open example with its step (`split-vote&step=2`) or the open puzzle. If it is
+// empty, the link carries the cluster's whole recording instead. A link therefore looks like one of these:
+//
+//     PAGE#example=split-vote&step=2    a step of an example
+//     PAGE?names=east#v1.…              a recording, optionally with the servers' names
+//     PAGE?trace=URL, PAGE#trace=…      a trace, which is another Raft implementation's event log
+//
+// The "failure table" shows which outages a cluster survives. A link opens it with the flag `failure-table`.
+
+import { figureNumber, folderFromMeta, queryOptions } from "../opening/address.js";
+import { originOf, targetKind } from "../opening/link-parser.js";
+import { folder } from "../loading/loader.js";
+
+/** @typedef {import("../element.js").RaftPlayground} Element */
+
+// `cargo xtask package --page` replaces this with a URL, and `cargo xtask site` with the single-file build's path.
+const CONFIGURED_PAGE = "<page>";
+
+/** In the single-file build, iframes load the page itself, because there is no `embed.html` or separate script. */
+const isOneFile = CONFIGURED_PAGE.startsWith("/");
+
+/** The URL of the full playground, which links point to. A site that bundles our scripts itself may have none. */
+export function pageAddress() {
+  const isPlaceholder = CONFIGURED_PAGE.startsWith("<");
+  return folderFromMeta() ?? (isPlaceholder ? folder : new URL(CONFIGURED_PAGE, location.href).href);
+}
+
+const hostPageAddress = () => location.href.split("#")[0];
+
+/**
+ * The link to whatever an element shows: its trace, or else its cluster.
+ * @param {import("../lifecycle.js").Lifecycle} instance
+ * @param {string} example
+ */
+export function currentLink({ element, opener, detachedState }, example) {
+  // An element that has been removed from the document keeps its trace in `detachedState`.
+  return opener.hasTrace || detachedState?.trace ? traceLink(opener) : clusterLink(element, example);
+}
+
+/**
+ * The link to the example, or else to the cluster's current moment. If the site has no full playground, the link
+ * points to this element on the host page.
+ * @param {Element} element
+ * @param {string} example
+ */
+export function clusterLink(element, example) {
+  const page = pageAddress();
+  if (!page) return `${hostPageAddress()}${fragmentOf(element, example)}&figure=${figureNumber(element)}`;
+
+  const names = namesOption("?", serverNames(element, example));
+  const table = !example && showsFailureTable(element) ? "&failure-table" : "";
+  return page + names + fragmentOf(element, example) + table;
+}
+
+/**
+ * The link to the open trace. It names the trace's URL if the page can fetch it, and otherwise embeds the trace. Empty
+ * if the trace is too long for that.
+ * @param {import("../opening/opener.js").Opener} opener
+ */
+export function traceLink(opener) {
+  const page = pageAddress();
+  if (!page) return hostPageAddress();
+  const url = opener.traceUrl && new URL(opener.traceUrl, document.baseURI);
+  return url && url.origin === originOf(page)
+    ? `${page}?trace=${encodeURIComponent(url.href)}`
+    : embeddedTraceLink(opener);
+}
+
+/**
+ * A link that embeds the open trace; empty if the trace is too long.
+ * @param {import("../opening/opener.js").Opener} opener
+ */
+export const embeddedTraceLink = ({ traceCode }) => (traceCode ? fragmentLink(`trace=${traceCode}`) : "");
+
+/**
+ * The part of a link from `#` on: the example, the puzzle or the encoded recording, followed by any homework task.
+ * @param {Element} element
+ * @param {string} example
+ */
+function fragmentOf(element, example) {
+  const target = example ? `${targetKind(example)}=${example}` : element.getState();
+  return `#${target}${taskSuffix(element)}`;
+}
+
+/**
+ * The link suffix that keeps a homework task and the student's name attached, however the cluster has changed.
+ * @param {Element} element
+ */
+const taskSuffix = (element) => element.snapshot().task ?? "";
+
+/** @param {string} fragment what the page should open, such as a lesson and its first moment */
+export const fragmentLink = (fragment) => `${pageAddress() ?? hostPageAddress()}#${fragment}`;
+
+/**
+ * The link to the failure table. It spells out the cluster, so that people can read and edit it.
+ * @param {Element} element
+ * @param {string} options The cluster's options, as an unescaped query string. Empty if only a recording can hold them.
+ */
+function tableLink(element, options) {
+  return pageAddress() && options ? `${pageAddress()}?${encodeURI(options)}` : clusterLink(element, "");
+}
+
+/**
+ * The names that a link has to carry. An example brings its own, but a recording has none.
+ * @param {Element} element
+ * @param {string} example
+ */
+function serverNames(element, example) {
+  const namesInUrl = element.hasAttribute("full-page") && queryOptions().get("names");
+  const explicitNames = namesInUrl || element.getAttribute("names");
+  if (explicitNames) return explicitNames;
+  return example ? "" : element.snapshot().names.join(", ");
+}
+
+/**
+ * The `names` option of a query string, or an empty string if there are no names.
+ * @param {"?" | "&"} separator
+ * @param {string} names
+ */
+const namesOption = (separator, names) => (names ? `${separator}names=${encodeURIComponent(names)}` : "");
+
+/** @param {Element} element */
+const showsFailureTable = (element) => Boolean(element.shadowRoot?.querySelector(".failures"));
+
+/** @param {string} text */
+const escapeAmpersands = (text) => text.replaceAll("&", "&amp;");
+
+/**
+ * The height of a copied iframe in pixels. `crates/playground-assets/src/sizes.rs` derives it from the layout's own sizes,
+ * and declares it in the element's style sheet.
+ * @param {Element} element
+ * @param {"example" | "puzzle" | "failure-table"} layout
+ */
+function frameHeight(element, layout) {
+  return parseFloat(getComputedStyle(element).getPropertyValue(`--${layout}-iframe-height`));
+}
+
+/**
+ * The HTML of an iframe that shows the element's content.
+ * @param {Element} element
+ * @param {string} example
+ * @param {Record<string, string>} [attributes] Further attributes of the element in the frame.
+ */
+function iframeHtml(element, example, attributes) {
+  const table = showsFailureTable(element) ? "&failure-table" : "";
+  const height = frameHeight(element, table ? "failure-table" : targetKind(example));
+  const names = namesOption("&", serverNames(element, example));
+  const options = `?${new URLSearchParams({ lang: element.snapshot().lang, ...attributes })}${names}${table}`;
+  const page = isOneFile ? pageAddress() : new URL("embed.html", pageAddress());
+  const address = escapeAmpersands(`${page}${options}${fragmentOf(element, example)}`);
+  const size = `width="100%" height="${height}"`;
+  return `<iframe src="${address}" title="Raft Playground" ${size} frameborder="0" loading="lazy"></iframe>`;
+}
+
+/**
+ * What the dialog for figures needs in order to embed an element's content in another page.
+ * @param {Element} element
+ * @param {string} example The open example or puzzle, if the cluster is still that example's.
+ */
+export function describeEmbedding(element, example) {
+  /** @type {Record<string, string>} */
+  const attributes = example
+    ? { [targetKind(example)]: example + taskSuffix(element) }
+    : { state: element.getState() + taskSuffix(element) };
+  const names = serverNames(element, example);
+  if (names) attributes.names = names;
+  if (showsFailureTable(element)) attributes["failure-table"] = "";
+
+  return {
+    scriptAddress: new URL("raft-playground.js", pageAddress()).href,
+    attributes,
+    hasTask: Boolean(taskSuffix(element)),
+    link: clusterLink(element, example),
+    frame: isOneFile ? iframeHtml.bind(undefined, element, example) : undefined,
+  };
+}
+
+/**
+ * Builds the text that each item of the Share menu copies. `detail` is the example for `link` and `frame`, the
+ * cluster's options for `table`, and the lesson's fragment for `lesson`.
+ * @type {Record<string, (element: Element, detail: string) => string>}
+ */
+export const SHARED_TEXTS = {
+  link: clusterLink,
+  table: tableLink,
+  lesson: (_, lesson) => fragmentLink(lesson),
+  frame: iframeHtml,
+};
