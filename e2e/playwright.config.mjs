@@ -11,7 +11,7 @@ import { availableParallelism } from "node:os";
 
 import { defineConfig } from "@playwright/test";
 
-import { pageFolder, throttle } from "./machine.mjs";
+import { pageFolder, throttle } from "./support/machine.mjs";
 
 export const port = Number(process.env.PLAYGROUND_PORT ?? 4173);
 
@@ -52,7 +52,7 @@ export default defineConfig({
   workers: Math.min(8, Math.ceil((availableParallelism() * 0.75 * (1 + throttle)) / 2)),
   timeout: 60_000,
   expect: { timeout: 15_000 },
-  reporter: [["list"], ["./failures.mjs"]],
+  reporter: [["list"], ["./support/failures.mjs"]],
   use: {
     baseURL: `http://127.0.0.1:${port}/`,
     // A control that cannot be pressed fails its test well before the test's own limit.
@@ -64,7 +64,7 @@ export default defineConfig({
     { name: "firefox", use: firefox, outputDir: "results/firefox", grep: /@firefox/ },
   ],
   webServer: {
-    command: `node server.mjs "${pageFolder}" ${port}`,
+    command: `node support/server.mjs "${pageFolder}" ${port}`,
     url: `http://127.0.0.1:${port}/`,
     reuseExistingServer: false,
     timeout: 20_000,

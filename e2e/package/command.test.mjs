@@ -32,9 +32,9 @@ import sharp from "sharp";
 import { optimize } from "svgo";
 
 import { sourceIn } from "../../web/element/images/image-file.js";
-import { pageFolder } from "../machine.mjs";
-import { script } from "../manual.mjs";
-import { packageFolder } from "../programs.mjs";
+import { pageFolder } from "../support/machine.mjs";
+import { script } from "../support/manual.mjs";
+import { packageFolder } from "../support/programs.mjs";
 
 const CLI = join(packageFolder, "cli.mjs");
 const repoPath = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));

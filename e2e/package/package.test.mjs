@@ -10,12 +10,12 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { chromium } from "playwright-core";
 
-import { needs } from "../machine.mjs";
-import { failOnce } from "../network.mjs";
+import { needs } from "../support/machine.mjs";
+import { failOnce } from "../support/network.mjs";
 import { chromium as chromiumSettings } from "../playwright.config.mjs";
-import { npm, pack, packageFolder, run } from "../programs.mjs";
-import { serve } from "../server.mjs";
-import { t } from "../texts.mjs";
+import { npm, pack, packageFolder, run } from "../support/programs.mjs";
+import { serve } from "../support/server.mjs";
+import { t } from "../support/texts.mjs";
 
 const app = fileURLToPath(new URL(".", import.meta.url));
 const installed = join(app, "node_modules/raft-playground");

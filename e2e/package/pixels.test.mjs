@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 import sharp from "sharp";
 
 import { labelFitter } from "../../web/cli/labels.js";
-import { npm, pack, packageFolder } from "../programs.mjs";
+import { npm, pack, packageFolder } from "../support/programs.mjs";
 
 const NOTE = "waits until its disk is free";
 // Other systems may draw a missing character with a font of last resort.

@@ -10,10 +10,10 @@ import { brotliDecompressSync, gunzipSync } from "node:zlib";
 
 import { chromium, firefox } from "playwright-core";
 
-import { needs } from "../machine.mjs";
+import { needs } from "../support/machine.mjs";
 import * as settings from "../playwright.config.mjs";
-import { serve } from "../server.mjs";
-import { t, zh } from "../texts.mjs";
+import { serve } from "../support/server.mjs";
+import { t, zh } from "../support/texts.mjs";
 
 const target = fileURLToPath(new URL("../../target/", import.meta.url));
 const readSiteFile = (name) => readFileSync(`${target}site/${name}`);

@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { script } from "../manual.mjs";
-import { npm } from "../programs.mjs";
-import { zh } from "../texts.mjs";
+import { script } from "../support/manual.mjs";
+import { npm } from "../support/programs.mjs";
+import { zh } from "../support/texts.mjs";
 import { isChosen, Project } from "./project.mjs";
 
 const apps = fileURLToPath(new URL("apps", import.meta.url));

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { script } from "../manual.mjs";
+import { script } from "../support/manual.mjs";
 import { isChosen, Project } from "./project.mjs";
 
 const SENTENCE =

@@ -13,8 +13,8 @@ import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { commandsFor, markdown, script, snippetsOf } from "../manual.mjs";
-import { holdRequests } from "../network.mjs";
+import { commandsFor, markdown, script, snippetsOf } from "../support/manual.mjs";
+import { holdRequests } from "../support/network.mjs";
 import { GENERATORS } from "./generators.mjs";
 import { isChosen, Project } from "./project.mjs";
 

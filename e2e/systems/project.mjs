@@ -8,10 +8,10 @@ import { after, before } from "node:test";
 
 import { chromium } from "playwright-core";
 
-import { INSTALLATION, snippetsOf } from "../manual.mjs";
+import { INSTALLATION, snippetsOf } from "../support/manual.mjs";
 import { chromium as settings } from "../playwright.config.mjs";
-import { pack, run } from "../programs.mjs";
-import { serve } from "../server.mjs";
+import { pack, run } from "../support/programs.mjs";
+import { serve } from "../support/server.mjs";
 
 const chosen = process.env.PLAYGROUND_SYSTEMS?.split(" ").filter(Boolean) ?? [];
 // Outside the repository, so that no build system mistakes the repository for its project.

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { INSTALLATION, LEADING_RECIPE, snippets, snippetsOf } from "../manual.mjs";
-import { holdRequests } from "../network.mjs";
+import { INSTALLATION, LEADING_RECIPE, snippets, snippetsOf } from "../support/manual.mjs";
+import { holdRequests } from "../support/network.mjs";
 import { GENERATORS } from "./generators.mjs";
 import { isChosen, Project } from "./project.mjs";
 

@@ -2,8 +2,8 @@
 
 import AxeBuilder from "@axe-core/playwright";
 
-import { goToLivelyMoment } from "../moment.mjs";
-import { ANY, t, textsIn } from "../texts.mjs";
+import { goToLivelyMoment } from "../pictures/moment.mjs";
+import { ANY, t, textsIn } from "../support/texts.mjs";
 import { layoutProblems } from "./layout-problems.mjs";
 import { expect, measurable, needsChineseFont, Playground, test } from "./playground.mjs";
 

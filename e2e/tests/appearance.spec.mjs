@@ -1,6 +1,6 @@
 // Languages and themes: what comes from the reader's settings, and what the buttons change.
 
-import { t, zh } from "../texts.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 const LIGHT_MIN = 200;

@@ -4,8 +4,8 @@
 // Most tests take a screenshot of a figure that has loaded undisturbed, and then expect the same pixels from a visit on
 // which something is late.
 
-import { holdRequests } from "../network.mjs";
-import { ANY, t } from "../texts.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { serveHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { render } from "./posters.mjs";

@@ -5,8 +5,8 @@
 
 import { readdirSync } from "node:fs";
 
-import { pageFolder } from "../machine.mjs";
-import { t } from "../texts.mjs";
+import { pageFolder } from "../support/machine.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, waitForFrames, Playground, test } from "./playground.mjs";
 
 /** The example page with its first playground running. */

@@ -2,7 +2,7 @@
 //
 // Acting after a rewind forks the history into "branches". The "lanes" are the timeline below the ring.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 // A click on the lanes snaps to an event's mark within this distance; see `REACH_PX` in `slider.rs`.

@@ -1,8 +1,8 @@
 // On a slow device, Yew (the UI framework) defers rendering with a timer. The reader's actions must take effect without
 // that timer: before a method returns, a link is copied or the page goes away.
 
-import { holdRequests } from "../network.mjs";
-import { inOrder, startingWith, t } from "../texts.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { inOrder, startingWith, t } from "../support/texts.mjs";
 import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { SLOW_PROCESSOR } from "./throttle.mjs";

@@ -1,6 +1,6 @@
 // For readers who prefer reduced motion: nothing moves until asked, and then in steps.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });

@@ -12,7 +12,7 @@ import { readList } from "../../web/teaching/class/list.js";
 import { namesDiffer } from "../../web/teaching/class/names.js";
 import { summarize } from "../../web/teaching/class/report.js";
 import { resultsOf } from "../../web/teaching/class/results.js";
-import { inOrder, startingWith, t } from "../texts.mjs";
+import { inOrder, startingWith, t } from "../support/texts.mjs";
 import { IDENTITIES } from "./class/identities.mjs";
 import { MESSAGES } from "./class/messages.mjs";
 import { CHATS, CORRECTIONS, EXPORTS } from "./class/systems.mjs";

@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { Playground, expect, isolated as test, smallestLetter } from "./playground.mjs";
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"] });

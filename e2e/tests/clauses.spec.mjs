@@ -1,6 +1,6 @@
 // The Rules tab, on the full page and in an article.
 
-import { ANY, inOrder, startingWith, t } from "../texts.mjs";
+import { ANY, inOrder, startingWith, t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 const ONE_VOTE = startingWith(t("clauses.one_vote"));

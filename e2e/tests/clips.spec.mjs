@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 
-import { ANY, inOrder, t, zh } from "../texts.mjs";
+import { ANY, inOrder, t, zh } from "../support/texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 
 /** Opens the dialog from the Share menu. */

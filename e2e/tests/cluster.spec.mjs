@@ -1,6 +1,6 @@
 // What a reader does to the cluster with the mouse, and the results.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { ALL_SERVERS, Playground, expect, test } from "./playground.mjs";
 
 test("a click on the leader crashes it, and another one is elected @firefox", async ({ page }) => {

@@ -5,8 +5,8 @@
 import { readFileSync } from "node:fs";
 
 import { sizeIn } from "../../web/element/images/image-file.js";
-import { holdRequests } from "../network.mjs";
-import { t } from "../texts.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { render } from "./posters.mjs";
 

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import AxeBuilder from "@axe-core/playwright";
 
 import { sourceIn } from "../../web/element/images/image-file.js";
-import { ANY, t, zh } from "../texts.mjs";
+import { ANY, t, zh } from "../support/texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
 import { imageOf, isCurrentImage } from "./posters.mjs";
 

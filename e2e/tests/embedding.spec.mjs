@@ -2,8 +2,8 @@
 //
 // `set` sets an attribute of the element, and `call` calls one of its methods. Times are in microseconds.
 
-import { holdRequests } from "../network.mjs";
-import { containing, t, zh } from "../texts.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { containing, t, zh } from "../support/texts.mjs";
 import { ALL_SERVERS, Playground, expect, isolated, test, waitForFrames } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 

@@ -1,6 +1,6 @@
 // Using the page with a keyboard, a screen reader, touch, and the reader's own colors and text size.
 
-import { ANY, t } from "../texts.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { expect, isolated, Playground, test } from "./playground.mjs";
 
 async function press(page, ...keys) {

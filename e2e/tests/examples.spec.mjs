@@ -4,7 +4,7 @@
 
 import { readFile } from "node:fs/promises";
 
-import { ANY, inOrder, t, zh } from "../texts.mjs";
+import { ANY, inOrder, t, zh } from "../support/texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
 /** The panel with the open example's caption and buttons. */

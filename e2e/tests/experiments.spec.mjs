@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 
 import AxeBuilder from "@axe-core/playwright";
 
-import { t, zh } from "../texts.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { expect, isolated } from "./playground.mjs";
 
 // The tests in crates/raft-experiments check the same figures.

@@ -2,7 +2,7 @@
 
 import { gzipSync } from "node:zlib";
 
-import { t, zh } from "../texts.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 
 /** Drops one file onto the page. Its parts are strings or bytes. */

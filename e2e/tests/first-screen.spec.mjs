@@ -1,6 +1,6 @@
 // What a newcomer sees first: a cluster that plays by itself, and few controls. `opening.rs` tests the pace.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** The names of the controls in view, without the ring's servers and links or the logs' entries. Runs in the page. */

@@ -3,7 +3,7 @@
 
 import { expect } from "@playwright/test";
 
-import { needs } from "../machine.mjs";
+import { needs } from "../support/machine.mjs";
 import { port } from "../playwright.config.mjs";
 import { throttled } from "./throttle.mjs";
 

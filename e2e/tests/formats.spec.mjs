@@ -12,7 +12,7 @@ import { test as withoutBrowser } from "@playwright/test";
 import { targetKind, parseLink } from "../../web/element/opening/link-parser.js";
 import { CODE_LEN_MAX } from "../../web/element/opening/traces.js";
 import { linksIn } from "../../web/teaching/class/links.js";
-import { inOrder, t } from "../texts.mjs";
+import { inOrder, t } from "../support/texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
 
 const table = JSON.parse(

@@ -1,7 +1,7 @@
 // The element reserves its height before the program has loaded.
 
-import { snippetsOf } from "../manual.mjs";
-import { holdRequests } from "../network.mjs";
+import { snippetsOf } from "../support/manual.mjs";
+import { holdRequests } from "../support/network.mjs";
 import { elementHtml, serveHost } from "./hosts.mjs";
 import { expect, isolated as test } from "./playground.mjs";
 

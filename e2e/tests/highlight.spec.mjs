@@ -1,6 +1,6 @@
 // An author points at servers and entries with the `highlight` attribute or command.
 
-import { ANY, t } from "../texts.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** The light theme's `SPOT` in `palette.rs`. */

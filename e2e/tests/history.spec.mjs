@@ -1,6 +1,6 @@
 // Nobody loses their cluster: Back, Forward, Close and a reload return to where the reader was.
 
-import { t, zh } from "../texts.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 /** The history up to the moment shown, and the example that it belongs to. */

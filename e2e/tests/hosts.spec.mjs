@@ -3,8 +3,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { pageFolder } from "../machine.mjs";
-import { t } from "../texts.mjs";
+import { pageFolder } from "../support/machine.mjs";
+import { t } from "../support/texts.mjs";
 import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, createTouchDrag, isolated, Playground } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";

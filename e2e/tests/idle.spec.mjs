@@ -1,6 +1,6 @@
 // No needless work: a hidden or paused playground requests no animation frames.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 test.beforeEach(async ({ page }) => {

@@ -9,9 +9,9 @@ import { readFileSync } from "node:fs";
 import { optimize } from "svgo";
 
 import { sizeIn } from "../../web/element/images/image-file.js";
-import { script as LEARNER } from "../manual.mjs";
-import { holdRequests } from "../network.mjs";
-import { t } from "../texts.mjs";
+import { script as LEARNER } from "../support/manual.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { t } from "../support/texts.mjs";
 import { COLUMNS, faultsOf, SCRIPTS } from "./live-images.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { imageOf } from "./posters.mjs";

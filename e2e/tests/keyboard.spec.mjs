@@ -1,6 +1,6 @@
 // Keyboard use: every shortcut in the help, where it applies, and where it must not interfere.
 
-import { ANY, containing, t, zh } from "../texts.mjs";
+import { ANY, containing, t, zh } from "../support/texts.mjs";
 import { Playground, expect, test } from "./playground.mjs";
 
 /** Presses Tab, starting after the header, until the given part has the focus. */

@@ -9,7 +9,7 @@
 
 import AxeBuilder from "@axe-core/playwright";
 
-import { ANY, anyOf, t } from "../texts.mjs";
+import { ANY, anyOf, t } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { expectUsable } from "./usable.mjs";
 

@@ -1,6 +1,6 @@
 // Lecture mode, which is for a projector: it fills the screen, hides some controls and enlarges the text.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { Playground, expect, isolated, smallestLetter, test } from "./playground.mjs";
 
 // In lecture mode, the smallest letters must be at least this share of the window's height.

@@ -1,6 +1,6 @@
 // The reader moves through an example by lines, in each layout. `tests/film/reader.rs` has the rules.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 const EXAMPLE = "example=persist-before-acknowledge&step=2";

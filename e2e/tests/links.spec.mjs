@@ -1,6 +1,6 @@
 // Links that replay exactly what somebody saw: the URL fragment holds a "code", which is a recording in text form.
 
-import { ANY, t } from "../texts.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** Crashes the leader and plays on. Returns the recording's code, and a hash that identifies its history. */

@@ -4,10 +4,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 
-import { pageFolder } from "../machine.mjs";
-import { failOnce, holdRequests } from "../network.mjs";
-import { TYPES } from "../server.mjs";
-import { ANY, inOrder, t } from "../texts.mjs";
+import { pageFolder } from "../support/machine.mjs";
+import { failOnce, holdRequests } from "../support/network.mjs";
+import { TYPES } from "../support/server.mjs";
+import { ANY, inOrder, t } from "../support/texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 import { throttled } from "./throttle.mjs";
 

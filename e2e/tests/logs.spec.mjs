@@ -4,7 +4,7 @@
 // and their state machines. Columns far off screen are not drawn. The table "follows the end", scrolling along as the
 // logs grow, until the user scrolls back.
 
-import { ANY, containing, t } from "../texts.mjs";
+import { ANY, containing, t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** Paused, with five entries in every log: the leader's no-op, x=0, y=1, x=2 and y=3. */

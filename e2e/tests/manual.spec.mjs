@@ -4,7 +4,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-import { t, zh } from "../texts.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 
 const HOMEWORK = "http://localhost:8080/#puzzle=next-in-line";

@@ -1,6 +1,6 @@
 // What the menus show, and how they respond to keys.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 test("the arrow keys lead from a menu's button through its visible items", async ({ page }) => {

@@ -4,7 +4,7 @@
 // position, from 0 to 1. Tests that click a message during playback set `speed` to 1000, a slowdown at which the
 // message hardly moves.
 
-import { ANY, startingWith, t } from "../texts.mjs";
+import { ANY, startingWith, t } from "../support/texts.mjs";
 import { expect, createTouchDrag, isolated, Playground, test } from "./playground.mjs";
 
 // The write that most tests watch: the client sends it, the leader's messages are in flight, those messages have

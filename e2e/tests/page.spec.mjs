@@ -3,8 +3,8 @@
 // The "first steps" are the lesson under Start here. Its instructions appear after the user's first action, such as a
 // write.
 
-import { holdRequests } from "../network.mjs";
-import { ANY, t, zh } from "../texts.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { ANY, t, zh } from "../support/texts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 
 /** 2^64 - 1. */

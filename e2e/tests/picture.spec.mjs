@@ -1,6 +1,6 @@
 // What the ring's picture shows by default and on request, and that the canvas agrees with the exported picture.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 // How far a pixel's channel can be from a color and still match it, out of 255.

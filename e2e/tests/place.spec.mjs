@@ -1,6 +1,6 @@
 // The reader keeps their place. `tests/film/reader.rs` and `tests/film/first_steps.rs` have the rules.
 
-import { ANY, t } from "../texts.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { openHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";

@@ -7,7 +7,7 @@
 
 import { expect } from "@playwright/test";
 
-import { startingWith, t } from "../texts.mjs";
+import { startingWith, t } from "../support/texts.mjs";
 import { readCanvasImage, readCanvasPixels, readCanvasThumbnail, readPicture } from "./drawing.mjs";
 import { isFullPage } from "./fixtures.mjs";
 import { timersIn } from "./timers.mjs";

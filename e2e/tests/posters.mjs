@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import { test } from "@playwright/test";
 
-import { pageFolder } from "../machine.mjs";
+import { pageFolder } from "../support/machine.mjs";
 
 /** Draws a script's poster into `figure.svg` in the test's output folder, and returns its tag. */
 export function render(script) {

@@ -1,7 +1,7 @@
 // Puzzles and predictions on the page. What counts as solved is tested without a browser, in `raft-sim` and
 // `playground-session`.
 
-import { ANY, inOrder, t } from "../texts.mjs";
+import { ANY, inOrder, t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 const panel = (playground) => playground.host.locator(".example");

@@ -4,7 +4,7 @@
 // Each step draws an action, performs it, advances the page's clock and checks that nothing has broken. All draws come
 // from one generator, so a change in their order changes every seed's run.
 
-import { ANY, t } from "../texts.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { expect } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 import { keepTranslating, TRANSLATORS } from "./translators.mjs";

@@ -1,6 +1,6 @@
 // A reader whose browser prefers Chinese and dark mode: the page starts with both.
 
-import { t, zh } from "../texts.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 test.use({

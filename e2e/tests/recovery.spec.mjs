@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 
-import { script as SCRIPT } from "../manual.mjs";
-import { t } from "../texts.mjs";
+import { script as SCRIPT } from "../support/manual.mjs";
+import { t } from "../support/texts.mjs";
 import { serveHost } from "./hosts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { imageOf } from "./posters.mjs";

@@ -1,6 +1,6 @@
 // The form beside Write. Which keys and values it accepts is tested without a browser, in `playground-session`.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 function formOf(playground) {

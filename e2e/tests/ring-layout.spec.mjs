@@ -1,6 +1,6 @@
 // The layout of the ring of servers, and of the buttons and menus around it: nothing overlaps, and nothing jumps.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { Playground, expect, measurable, test } from "./playground.mjs";
 
 for (const [width, height] of [

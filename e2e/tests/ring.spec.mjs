@@ -1,6 +1,6 @@
 // The network links in the ring of servers, and the ways to cut them: clicks, lines, menus, sliders and keys.
 
-import { containing, inOrder, t } from "../texts.mjs";
+import { containing, inOrder, t } from "../support/texts.mjs";
 import { Playground, createTouchDrag, expect, test } from "./playground.mjs";
 
 const link = (playground, a, b) => playground.host.locator(`[data-link="${a} ${b}"]`);

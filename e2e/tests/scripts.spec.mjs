@@ -3,7 +3,7 @@
 
 import { deflateRawSync } from "node:zlib";
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 const SLOW_SCRIPT = `title: Nine servers for an hour

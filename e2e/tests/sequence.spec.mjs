@@ -5,8 +5,8 @@
 
 import AxeBuilder from "@axe-core/playwright";
 
-import { holdRequests } from "../network.mjs";
-import { ANY, containing, t } from "../texts.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { ANY, containing, t } from "../support/texts.mjs";
 import { openHost, serveHost } from "./hosts.mjs";
 import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
 import { imageOf } from "./posters.mjs";

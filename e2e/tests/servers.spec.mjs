@@ -1,6 +1,6 @@
 // Actions on a server, its details, and the cluster's options.
 
-import { ANY, startingWith, t } from "../texts.mjs";
+import { ANY, startingWith, t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** Paused at one second, with a leader. */

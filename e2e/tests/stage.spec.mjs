@@ -1,6 +1,6 @@
 // The pictures of an example or a figure, the reader's choice among them, and the room that the words get.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { openHost } from "./hosts.mjs";
 import { expect, isolated, Playground, test } from "./playground.mjs";
 

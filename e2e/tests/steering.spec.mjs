@@ -1,6 +1,6 @@
 // An article's text controls its playgrounds and reflects their state.
 
-import { ANY, t, zh } from "../texts.mjs";
+import { ANY, t, zh } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 import { timersIn } from "./timers.mjs";
 

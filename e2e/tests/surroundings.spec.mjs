@@ -1,7 +1,7 @@
 // The element in unusual pages: printed, in other documents, under strict policies, and with two versions loaded.
 
-import { holdRequests } from "../network.mjs";
-import { t, zh } from "../texts.mjs";
+import { holdRequests } from "../support/network.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 import { timersIn } from "./timers.mjs";
 

@@ -9,7 +9,7 @@ import { Worker } from "node:worker_threads";
 
 import { test as base } from "@playwright/test";
 
-import { throttle } from "../machine.mjs";
+import { throttle } from "../support/machine.mjs";
 
 /** Tests of races pass this to `test.use`, so that they are throttled in every run. */
 export const SLOW_PROCESSOR = { slowdown: process.platform === "win32" ? throttle : Math.max(throttle, 4) };

@@ -2,7 +2,7 @@
 //
 // The slider shows "lanes" that grow with time, "marks" for events such as commits, and a cursor at the current time.
 
-import { ANY, t } from "../texts.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { expect, measurable, Playground, test } from "./playground.mjs";
 
 /** Writes x=old at 1 s and x=new at 1.5 s, and pauses at 2 s. */

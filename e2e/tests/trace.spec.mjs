@@ -5,7 +5,7 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 
-import { ANY, startingWith, t } from "../texts.mjs";
+import { ANY, startingWith, t } from "../support/texts.mjs";
 import { expect, isolated, Playground } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
 

@@ -3,7 +3,7 @@
 // A fake translator turns text into capitals. The first tests take a translated playground and an untouched one through
 // the same steps, and compare their texts after each step.
 
-import { t } from "../texts.mjs";
+import { t } from "../support/texts.mjs";
 import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, isolated } from "./playground.mjs";
 import { keepTranslating, TRANSLATORS } from "./translators.mjs";

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-import { pageFolder } from "../machine.mjs";
-import { t, zh } from "../texts.mjs";
+import { pageFolder } from "../support/machine.mjs";
+import { t, zh } from "../support/texts.mjs";
 import { elementHtml, serveHost } from "./hosts.mjs";
 import { expect, isolated } from "./playground.mjs";
 

@@ -1,6 +1,6 @@
 // Everything on screen can explain why it is there, and asking does not change the cluster.
 
-import { ANY, startingWith, t } from "../texts.mjs";
+import { ANY, startingWith, t } from "../support/texts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 const details = (playground) => playground.host.locator(".details");

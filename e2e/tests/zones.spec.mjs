@@ -3,7 +3,7 @@
 // A zone is a group of servers that are close together: `zones=3+2` makes zone A with three and zone B with two. The
 // failure table has a row for each outage, and a click on a row plays that outage.
 
-import { ANY, t, zh } from "../texts.mjs";
+import { ANY, t, zh } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 
 test("a frame shows the failure table, and a reader who can only watch opens its runs", async ({ page }) => {

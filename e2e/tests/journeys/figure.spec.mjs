@@ -5,8 +5,8 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { pageFolder } from "../../machine.mjs";
-import { readmeFigure } from "../../manual.mjs";
+import { pageFolder } from "../../support/machine.mjs";
+import { readmeFigure } from "../../support/manual.mjs";
 import { expect, Playground } from "../playground.mjs";
 import { journey } from "./journey.mjs";
 

@@ -1,7 +1,7 @@
 // A journey is what one kind of user comes to do, from start to finish: by real clicks and keys, in a fresh browser
 // context, on a desktop and on a phone. At each stop, every control must be usable.
 
-import { ANY, anyOf, startingWith, t } from "../../texts.mjs";
+import { ANY, anyOf, startingWith, t } from "../../support/texts.mjs";
 import { expect, isolated, Playground } from "../playground.mjs";
 import { expectUsable } from "../usable.mjs";
 

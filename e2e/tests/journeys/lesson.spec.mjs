@@ -3,7 +3,7 @@
 //
 // Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
-import { ANY, anyOf, inOrder, t } from "../../texts.mjs";
+import { ANY, anyOf, inOrder, t } from "../../support/texts.mjs";
 import { expect } from "../playground.mjs";
 import { journey, Visitor } from "./journey.mjs";
 

@@ -2,7 +2,7 @@
 //
 // Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
-import { ANY, inOrder, t } from "../../texts.mjs";
+import { ANY, inOrder, t } from "../../support/texts.mjs";
 import { expect } from "../playground.mjs";
 import { journey, Visitor } from "./journey.mjs";
 

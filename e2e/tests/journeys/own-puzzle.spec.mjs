@@ -6,7 +6,7 @@
 import { readFile } from "node:fs/promises";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
-import { ANY, anyOf, inOrder, startingWith, t } from "../../texts.mjs";
+import { ANY, anyOf, inOrder, startingWith, t } from "../../support/texts.mjs";
 import { expect } from "../playground.mjs";
 import { journey, Visitor } from "./journey.mjs";
 

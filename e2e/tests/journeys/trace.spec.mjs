@@ -4,7 +4,7 @@
 
 import { writeFile } from "node:fs/promises";
 
-import { ANY, inOrder, t } from "../../texts.mjs";
+import { ANY, inOrder, t } from "../../support/texts.mjs";
 import { expect, isolated } from "../playground.mjs";
 import { VOTES_TWICE } from "../traces.mjs";
 import { journey, Visitor } from "./journey.mjs";

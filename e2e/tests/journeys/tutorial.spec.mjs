@@ -13,7 +13,7 @@ import { readFileSync } from "node:fs";
 
 import { test } from "@playwright/test";
 
-import { startingWith, t, zh } from "../../texts.mjs";
+import { startingWith, t, zh } from "../../support/texts.mjs";
 import { expect, needsChineseFont, Playground } from "../playground.mjs";
 import { journey } from "./journey.mjs";
 import { FIGURES } from "./tutorial-figures.mjs";

@@ -239,7 +239,7 @@ fn test_in_chromium(filters: &[&str], setup: &Setup) -> TaskResult {
 
 /// The command for a script of `e2e/package.json`.
 ///
-/// `PLAYGROUND_MISSING` makes the script skip the tests whose tools are missing; see `e2e/machine.mjs`.
+/// `PLAYGROUND_MISSING` makes the script skip the tests whose tools are missing; see `e2e/support/machine.mjs`.
 fn e2e_script(name: &str, setup: &Setup) -> Result<Command, String> {
     let names = [
         (&tools::CHROMIUM, "Chromium"),

@@ -22,7 +22,7 @@ pub(super) fn locate(browser: &Package, script: &mut Command) -> TaskResult {
 /// because Playwright does not document which versions it can drive.
 pub(super) fn try_out(browser: &Package, name: &str) -> TaskResult {
     let mut probe = process::program("node");
-    locate(browser, probe.args(["e2e/probe.mjs", name]))?;
+    locate(browser, probe.args(["e2e/support/probe.mjs", name]))?;
     // The probe prints nothing if the browser works.
     match process::try_read(probe).ok_or("Playwright does not run")?.trim() {
         "" => Ok(()),

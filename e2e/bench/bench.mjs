@@ -16,10 +16,10 @@ import { fileURLToPath } from "node:url";
 import playwright from "playwright-core";
 
 import { crashAServer, openAndSeek, openSequence, saveClip, timeSeeks } from "./bench-in-page.mjs";
-import { pageFolder } from "./machine.mjs";
-import { chromium } from "./playwright.config.mjs";
-import { serve } from "./server.mjs";
-import { t } from "./texts.mjs";
+import { pageFolder } from "../support/machine.mjs";
+import { chromium } from "../playwright.config.mjs";
+import { serve } from "../support/server.mjs";
+import { t } from "../support/texts.mjs";
 
 const SECOND_US = 1_000_000;
 const RECORDING_US = 600 * SECOND_US;
@@ -70,7 +70,7 @@ function report(name, figure, unit, { atMost, atLeast, aim } = {}) {
 }
 
 const dist = await serve(pageFolder, 0);
-const yardsticks = await serve(fileURLToPath(new URL("bench", import.meta.url)), 0);
+const yardsticks = await serve(fileURLToPath(new URL(".", import.meta.url)), 0);
 const urlOf = (server, path) => `http://127.0.0.1:${server.address().port}/${path}`;
 
 const browser = await playwright.chromium.launch(chromium.launchOptions);
@@ -368,7 +368,7 @@ async function peakRendererMemoryKb() {
 /** Runs a program of the workspace. */
 function cargoRun(crate, ...rest) {
   const args = ["run", "--release", "--locked", "--quiet", "--package", crate, ...rest];
-  return spawnSync("cargo", args, { cwd: new URL("..", import.meta.url), encoding: "utf8" });
+  return spawnSync("cargo", args, { cwd: new URL("../..", import.meta.url), encoding: "utf8" });
 }
 
 async function openPage(address) {

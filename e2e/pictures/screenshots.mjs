@@ -6,8 +6,8 @@ import { mkdirSync, rmSync } from "node:fs";
 import playwright from "playwright-core";
 
 import { goToLivelyMoment } from "./moment.mjs";
-import { chromium, firefox } from "./playwright.config.mjs";
-import { serve } from "./server.mjs";
+import { chromium, firefox } from "../playwright.config.mjs";
+import { serve } from "../support/server.mjs";
 
 const WINDOWS = [
   [1920, 1080],
@@ -20,7 +20,7 @@ const WINDOWS = [
 const THEMES = ["light", "dark"];
 const LANGUAGES = ["en", "zh-CN"];
 
-const folder = new URL("screenshots/", import.meta.url);
+const folder = new URL("../screenshots/", import.meta.url);
 
 function allPictures() {
   const pictures = [];
@@ -71,7 +71,7 @@ async function takeScreenshot(browser, origin, { address, size: [width, height],
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder);
-const server = await serve(new URL("../dist", import.meta.url).pathname, 0);
+const server = await serve(new URL("../../dist", import.meta.url).pathname, 0);
 const origin = `http://127.0.0.1:${server.address().port}`;
 for (const [{ browserName, launchOptions, channel }, pictures] of [
   [chromium, allPictures()],

@@ -3,7 +3,7 @@
 import { fileURLToPath } from "node:url";
 
 /** The folder of the page under test. */
-export const pageFolder = process.env.PLAYGROUND_DIST ?? fileURLToPath(new URL("../dist", import.meta.url));
+export const pageFolder = process.env.PLAYGROUND_DIST ?? fileURLToPath(new URL("../../dist", import.meta.url));
 
 /** How many times slower the pages' processor runs; see `tests/throttle.mjs`. */
 export const throttle = Number(process.env.PLAYGROUND_THROTTLE ?? 1);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
-const text = readFileSync(new URL("../docs/recipes.md", import.meta.url), "utf8").replaceAll("\r", "");
+const text = readFileSync(new URL("../../docs/recipes.md", import.meta.url), "utf8").replaceAll("\r", "");
 
 // One pattern finds both, so that a `#` comment inside a code block is not taken for a heading.
 const HEADING_OR_CODE_BLOCK = /^#+ ([^\n]*)|^```\w*\n(.*?)^```$/gms;
@@ -22,7 +22,7 @@ export function snippetsOf(heading, count) {
   return snippets[heading];
 }
 
-const readme = readFileSync(new URL("../README.md", import.meta.url), "utf8");
+const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
 const lastInReadme = (language) =>
   readme
     .split("```" + language)

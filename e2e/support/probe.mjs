@@ -4,7 +4,7 @@
 
 import * as playwright from "playwright-core";
 
-import * as settings from "./playwright.config.mjs";
+import * as settings from "../playwright.config.mjs";
 
 // The oldest versions that the page supports; see docs/using.md.
 const OLDEST = { chromium: 120, firefox: 128 };

@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { stripVTControlCharacters } from "node:util";
 
-const file = new URL("results/failed.txt", import.meta.url);
+const file = new URL("../results/failed.txt", import.meta.url);
 const LINES_MAX = 6;
 
 export default class Failures {

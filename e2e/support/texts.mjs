@@ -49,7 +49,7 @@ const templates = readCatalog();
 function readCatalog() {
   const writtenMs = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const [latest] = ["optimized", "quick"]
-    .map((profile) => new URL(`../target/web/${profile}/assets/catalog.tsv`, import.meta.url))
+    .map((profile) => new URL(`../../target/web/${profile}/assets/catalog.tsv`, import.meta.url))
     .sort((one, other) => writtenMs(other) - writtenMs(one));
   if (!writtenMs(latest)) throw new Error("the catalog of texts is missing: run `cargo xtask build`");
   const rows = readFileSync(latest, "utf8")

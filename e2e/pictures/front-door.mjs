@@ -6,10 +6,10 @@ import { fileURLToPath } from "node:url";
 
 import playwright from "playwright-core";
 
-import { chromium } from "./playwright.config.mjs";
-import { serve } from "./server.mjs";
+import { chromium } from "../playwright.config.mjs";
+import { serve } from "../support/server.mjs";
 
-const repoPath = (name) => fileURLToPath(new URL(`../${name}`, import.meta.url));
+const repoPath = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 
 // With this seed, S1 wins the first election, and the election after its crash has a single candidate.
 const SEED = 19;

@@ -12,11 +12,11 @@ import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 import { setTimeout as pause } from "node:timers/promises";
 
-import { pageFolder } from "./machine.mjs";
-import { serve } from "./server.mjs";
-import { COLUMNS, faultsOf, SCRIPTS } from "./tests/live-images.mjs";
-import { imageOf } from "./tests/posters.mjs";
-import { timersIn } from "./tests/timers.mjs";
+import { pageFolder } from "../support/machine.mjs";
+import { serve } from "../support/server.mjs";
+import { COLUMNS, faultsOf, SCRIPTS } from "../tests/live-images.mjs";
+import { imageOf } from "../tests/posters.mjs";
+import { timersIn } from "../tests/timers.mjs";
 
 const LIBRARIES = "/usr/lib";
 const BROWSER = "webkit2gtk-4.1/MiniBrowser";

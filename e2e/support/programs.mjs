@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** Where `cargo xtask package` puts the package. */
-export const packageFolder = fileURLToPath(new URL("../target/npm", import.meta.url));
+export const packageFolder = fileURLToPath(new URL("../../target/npm", import.meta.url));
 
 /** Runs a program, and fails with its output unless it succeeds. */
 export function run(cwd, program, ...args) {
