@@ -191,7 +191,10 @@ fn a_switch_puts_the_light_out_and_is_recorded_once() {
 #[test]
 fn the_element_and_its_types_know_all_rules() {
     let ids: Vec<&str> = Rule::ALL.iter().map(|rule| rule.id()).collect();
-    for (file, start) in [("element/api/rules.js", "const RULES ="), ("npm/index.d.ts", "type Rule =")] {
+    for (file, start) in [
+        ("element/api/rules.js", "const RULES ="),
+        ("npm/index.d.ts", "type Rule ="),
+    ] {
         let text = fs::read_to_string(format!("../../web/{file}")).unwrap();
         let (_, declaration) = text.split_once(start).unwrap();
         let (list, _) = declaration.split_once(';').unwrap();
