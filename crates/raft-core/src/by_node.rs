@@ -36,14 +36,9 @@ impl<V> ByNode<V> {
         self.slot(id).map(|slot| &mut self.list[slot].1)
     }
 
-    /// A server's position in the list. It stays valid until a server is inserted or removed.
-    pub(crate) fn slot(&self, id: NodeId) -> Option<usize> {
+    /// A server's position in the list.
+    fn slot(&self, id: NodeId) -> Option<usize> {
         id.find_in(&self.list, |(id, _)| *id)
-    }
-
-    /// The value in a [`slot`](ByNode::slot).
-    pub(crate) fn at_mut(&mut self, slot: usize) -> &mut V {
-        &mut self.list[slot].1
     }
 
     /// Whether the map has a value for a server.

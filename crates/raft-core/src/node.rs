@@ -52,8 +52,6 @@ use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use self::check_quorum::Response;
-use self::initial_members::INITIAL_SNAPSHOT;
 use crate::aliases::{InvalidMessage, StaleMessage};
 use crate::durability::Durability;
 use crate::role::{Follower, Role};
@@ -191,46 +189,54 @@ impl<C: Command> Node<C> {
     }
 
     /// Handles one message, as [`step_into`](Node::step_into) does with [`Input::Message`].
-    #[inline]
-    pub fn receive(&mut self, now: Instant, mut message: Message<C>, effects: &mut impl Sink<C>) {
-        let Message { from, term, .. } = message;
-        let slot = self.progress_slot(from);
+    pub fn receive(&mut self, now: Instant, message: Message<C>, effects: &mut impl Sink<C>) {
         // `admit` may adopt the message's term, even if it then drops the message.
-        if !self.is_routine(&message, slot.is_some()) && !self.admit(now, &message, effects) {
+        if !self.admit(now, &message, effects) {
             return;
         }
 
-        match message.body {
-            Body::AppendEntries(ref mut request) => self.handle_append_entries(now, from, term, request, effects),
+        let Message { from, term, body, .. } = message;
+        match body {
+            // RequestVote RPC (figure 2).
+            Body::RequestVote { last, .. } => self.handle_request_vote(now, from, term, last, effects),
+            Body::RequestVoteReply { granted } => self.count_vote(now, from, granted, effects),
+
+            // AppendEntries RPC (figure 2).
+            Body::AppendEntries(mut request) => self.handle_append_entries(now, from, term, &mut request, effects),
             Body::AppendEntriesReply { match_index, round } => {
-                if self.record_response(now, from, slot, round, effects) != Response::Stale {
-                    self.handle_append_accepted(now, from, slot, match_index, round, effects);
-                }
+                self.handle_append_accepted(now, from, match_index, round, effects);
             }
-            ref body => self.handle_rare_message(now, from, term, body, effects),
+            Body::AppendEntriesRejected {
+                previous_index,
+                hint,
+                round,
+            } => self.handle_append_rejected(now, from, previous_index, hint, round, effects),
+
+            // InstallSnapshot RPC (figure 13).
+            Body::InstallSnapshot(report) if report.is_configuration_report() => {
+                self.handle_configuration_report(now, from, term, &report, effects);
+            }
+            Body::InstallSnapshot(chunk) => self.handle_install_snapshot(now, from, term, &chunk, effects),
+            Body::InstallSnapshotReply {
+                last_index,
+                next_offset,
+                round,
+            } => self.handle_install_snapshot_reply(now, from, last_index, next_offset, round, effects),
+
+            // PreVote and leadership transfer (dissertation, §9.6 and §3.10).
+            Body::RequestPreVote { next_term, last } => {
+                self.handle_request_pre_vote(now, from, next_term, last, effects);
+            }
+            Body::RequestPreVoteReply { next_term, granted } => {
+                self.count_pre_vote(now, from, next_term, granted, effects);
+            }
+            Body::TimeoutNow => self.handle_timeout_now(now, from, effects),
         }
         self.check_invariants();
     }
 
-    /// Whether this is a valid replication message from the current term, as almost all messages are. Such messages can
-    /// skip [`admit`](Node::admit).
-    #[inline(always)]
-    fn is_routine(&self, message: &Message<C>, is_from_follower: bool) -> bool {
-        if message.to != self.id || message.term != self.current_term() {
-            return false;
-        }
-        match (&message.body, &self.role) {
-            (Body::AppendEntries(_), Role::Follower(follower)) => {
-                follower.leader == Some(message.from) && message.is_valid()
-            }
-            (Body::AppendEntriesReply { .. }, _) => is_from_follower && message.is_valid(),
-            _ => false,
-        }
-    }
-
     /// Decides whether a message reaches its handler. It drops the messages that must be ignored, and adopts a higher
     /// term from the others (figure 2, "Rules for Servers").
-    #[cold]
     fn admit(&mut self, now: Instant, message: &Message<C>, effects: &mut impl Sink<C>) -> bool {
         self.ensure_election_timer(now);
         if let Some(by) = self.reason_to_ignore(now, message) {
@@ -259,61 +265,6 @@ impl<C: Command> Node<C> {
             }
         }
         true
-    }
-
-    /// Handles the less common messages separately, so that the hot path for replication stays small.
-    #[inline(never)]
-    fn handle_rare_message(
-        &mut self,
-        now: Instant,
-        from: NodeId,
-        term: Term,
-        body: &Body<C>,
-        effects: &mut impl Sink<C>,
-    ) {
-        let slot = self.progress_slot(from);
-        match *body {
-            Body::RequestPreVote { next_term, last } => {
-                self.handle_request_pre_vote(now, from, next_term, last, effects);
-            }
-            Body::RequestPreVoteReply { next_term, granted } => {
-                self.count_pre_vote(now, from, next_term, granted, effects);
-            }
-            Body::RequestVote { last, .. } => self.handle_request_vote(now, from, term, last, effects),
-            Body::RequestVoteReply { granted } => self.count_vote(now, from, granted, effects),
-            Body::AppendEntries(_) | Body::AppendEntriesReply { .. } => unreachable!("`receive` handles them"),
-            Body::AppendEntriesRejected {
-                previous_index,
-                hint,
-                round,
-            } => {
-                if self.record_response(now, from, slot, round, effects) != Response::Stale {
-                    self.handle_append_rejected(now, from, previous_index, hint, round, effects);
-                }
-            }
-            Body::InstallSnapshot(ref report) if report.is_configuration_report() => {
-                self.handle_configuration_report(now, from, term, report, effects);
-            }
-            Body::InstallSnapshot(ref chunk) => self.handle_install_snapshot(now, from, term, chunk, effects),
-            Body::InstallSnapshotReply {
-                last_index,
-                next_offset,
-                round,
-            } => {
-                let response = self.record_response(now, from, slot, round, effects);
-                if response == Response::Stale {
-                    return;
-                }
-                // No snapshot ends at this index. The follower is asking for the cluster's initial members.
-                if last_index == INITIAL_SNAPSHOT {
-                    self.report_members(from, effects);
-                } else {
-                    let is_first_of_round = response == Response::FirstOfRound;
-                    self.handle_install_snapshot_reply(from, last_index, next_offset, is_first_of_round, effects);
-                }
-            }
-            Body::TimeoutNow => self.handle_timeout_now(now, from, effects),
-        }
     }
 
     /// Passes a configuration report to the protocol that needs it: [`initial_members`] or [`removal`].

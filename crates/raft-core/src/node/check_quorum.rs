@@ -50,13 +50,12 @@ impl<C: Command> Node<C> {
     }
 
     /// Records that a follower has answered a message from `round`, which shows that it still followed this leader when
-    /// the round began. `slot` is the follower's [`progress_slot`](Node::progress_slot).
+    /// the round began.
     #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn record_response(
         &mut self,
         now: Instant,
         from: NodeId,
-        slot: Option<usize>,
         round: Round,
         effects: &mut impl Sink<C>,
     ) -> Response {
@@ -68,8 +67,8 @@ impl<C: Command> Node<C> {
         let Role::Leader(leader) = &mut self.role else {
             return Response::Other;
         };
-        let peer = match slot {
-            Some(slot) if round <= leader.round => leader.progress.at_mut(slot),
+        let peer = match leader.progress.get_mut(from) {
+            Some(peer) if round <= leader.round => peer,
             // The sender is not one of this leader's followers, or names a round that has not begun.
             _ => return Response::Other,
         };

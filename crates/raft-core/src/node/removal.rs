@@ -71,7 +71,8 @@ impl<C: Command> Node<C> {
     /// Stops sending to `id` if it is a removed server that the leader still tracks, and returns whether it was. Called
     /// when `id` seems to have a higher term: it then refuses everything until it campaigns and gets a report.
     pub(super) fn maybe_give_up_on_removed_server(&mut self, id: NodeId, effects: &mut impl Sink<C>) -> bool {
-        if self.progress_slot(id).is_none() || self.is_member(id) {
+        let is_tracked = self.leader_state().is_some_and(|leader| leader.progress.contains(id));
+        if !is_tracked || self.is_member(id) {
             return false;
         }
         let by = IgnoreReason::UnknownServer;

@@ -8,25 +8,40 @@
 //! considers the chunk lost if the follower rejects a heartbeat from a later round.
 
 use super::Node;
+use super::check_quorum::Response;
+use super::initial_members::INITIAL_SNAPSHOT;
 use super::replicator::Replicator;
 use super::tracking::ChunkStatus;
 use crate::aliases::StaleMessage;
-use crate::{Body, Command, Index, InstallSnapshot, NodeId, Progress, ProgressState, Reason, Round, Sink, Snapshot};
+use crate::{
+    Body, Command, Index, InstallSnapshot, Instant, NodeId, Progress, ProgressState, Reason, Round, Sink, Snapshot,
+};
 
 impl<C: Command> Node<C> {
     /// Sends the next chunk to a follower that has received the bytes before `next_offset`.
     ///
-    /// `last_index` identifies the snapshot. `is_first_of_round` says that this is the follower's first reply in its
-    /// round. Only then does a lower offset than before mean that the follower has restarted, rather than that the
-    /// reply is late.
+    /// `last_index` identifies the snapshot.
     pub(super) fn handle_install_snapshot_reply(
         &mut self,
+        now: Instant,
         from: NodeId,
         last_index: Index,
         next_offset: u64,
-        is_first_of_round: bool,
+        round: Round,
         effects: &mut impl Sink<C>,
     ) {
+        // Only in the follower's first reply of a round does a lower offset than before mean that the follower has
+        // restarted, rather than that the reply is late.
+        let is_first_of_round = match self.record_response(now, from, round, effects) {
+            Response::Stale => return,
+            Response::FirstOfRound => true,
+            Response::Other => false,
+        };
+        // No snapshot ends at this index. The follower is asking for the cluster's initial members.
+        if last_index == INITIAL_SNAPSHOT {
+            return self.report_members(from, effects);
+        }
+
         let Some(peer) = self.peer_or_ignore(from, effects) else {
             return;
         };
