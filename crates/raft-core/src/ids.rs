@@ -72,10 +72,6 @@ impl Term {
     /// a leader.
     pub const VALID_MAX: Term = Term(1 << 62);
 
-    /// The same as [`VALID_MAX`](Term::VALID_MAX).
-    #[deprecated(note = "use `VALID_MAX`")]
-    pub const BELIEVABLE_MAX: Term = Term::VALID_MAX;
-
     /// The furthest above its own term that a server accepts a peer's term. At ten elections a second, it takes 13
     /// years to get that far ahead. A damaged message can waste this many terms, but plenty remain.
     pub const JUMP_MAX: u64 = 1 << 32;
@@ -84,13 +80,6 @@ impl Term {
     #[must_use]
     pub const fn is_plausible_in(self, current: Term) -> bool {
         self.0 <= current.0.saturating_add(Term::JUMP_MAX)
-    }
-
-    /// The same as [`is_plausible_in`](Term::is_plausible_in).
-    #[deprecated(note = "use `is_plausible_in`")]
-    #[must_use]
-    pub const fn is_believable_in(self, current: Term) -> bool {
-        self.is_plausible_in(current)
     }
 
     /// The next term, in which a new candidate campaigns.
@@ -103,10 +92,6 @@ impl Term {
 impl Index {
     /// The highest index that a server accepts from a peer, which leaves room to increment it safely.
     pub const VALID_MAX: Index = Index(1 << 62);
-
-    /// The same as [`VALID_MAX`](Index::VALID_MAX).
-    #[deprecated(note = "use `VALID_MAX`")]
-    pub const BELIEVABLE_MAX: Index = Index::VALID_MAX;
 
     /// The next index, saturating at the maximum.
     #[must_use]

@@ -143,13 +143,6 @@ impl InstallSnapshot {
     pub fn is_configuration_report(&self) -> bool {
         self.round == Round::NONE
     }
-
-    /// An older name for [`is_configuration_report`](Self::is_configuration_report).
-    #[deprecated(note = "use `is_configuration_report`")]
-    #[must_use]
-    pub fn reports_removal(&self) -> bool {
-        self.is_configuration_report()
-    }
 }
 
 impl<C> Body<C> {
@@ -170,13 +163,6 @@ impl<C> Body<C> {
             Body::AppendEntriesRejected { round: Round::NONE, .. }
                 | Body::InstallSnapshotReply { round: Round::NONE, .. }
         )
-    }
-
-    /// The same as [`carries_only_term`](Body::carries_only_term).
-    #[deprecated(note = "use `carries_only_term`")]
-    #[must_use]
-    pub fn answers_nothing(&self) -> bool {
-        self.carries_only_term()
     }
 
     /// Whether this is a request for a vote or a pre-vote.
@@ -234,20 +220,6 @@ impl<C> Message<C> {
         }
     }
 
-    /// The same as [`is_valid`](Message::is_valid).
-    #[deprecated(note = "use `is_valid`")]
-    #[must_use]
-    pub fn is_believable(&self) -> bool {
-        self.is_valid()
-    }
-
-    /// The same as [`is_in_range`](Message::is_in_range).
-    #[deprecated(note = "use `is_in_range`")]
-    #[must_use]
-    pub fn leaves_room(&self) -> bool {
-        self.is_in_range()
-    }
-
     /// Whether the terms and indexes are low enough to be incremented safely. This must hold even if a rule is off.
     #[must_use]
     #[cfg_attr(target_pointer_width = "64", inline(always))]
@@ -285,13 +257,6 @@ impl<C> AppendEntries<C> {
     #[must_use]
     pub fn expects_reply(&self) -> bool {
         !self.entries.is_empty() || self.round > Round::NONE
-    }
-
-    /// The same as [`expects_reply`](AppendEntries::expects_reply).
-    #[deprecated(note = "use `expects_reply`")]
-    #[must_use]
-    pub fn asks(&self) -> bool {
-        self.expects_reply()
     }
 
     /// Checks that the entries' terms never decrease and never exceed the leader's.

@@ -432,12 +432,6 @@ impl<C> Node<C> {
         }
         subtracted
     }
-
-    /// The same as [`normalize`](Node::normalize).
-    #[deprecated(note = "use `normalize`")]
-    pub fn forget_the_past(&mut self) -> Seq {
-        self.normalize()
-    }
 }
 
 /// The configurations in the snapshot and in the log after it, oldest first.

@@ -441,7 +441,3 @@ pub mod aliases {
         TransferTold as TimeoutNowSent, WentBack as NextIndexDecreased,
     };
 }
-
-/// The same as [`IgnoreReason`].
-#[deprecated(note = "use `IgnoreReason`")]
-pub type Ignorance = IgnoreReason;

@@ -256,13 +256,6 @@ impl Settings {
         }
     }
 
-    /// The same as [`leader_stickiness_us`](Settings::leader_stickiness_us).
-    #[deprecated(note = "use `leader_stickiness_us`")]
-    #[must_use]
-    pub fn patience_us(&self) -> u64 {
-        self.leader_stickiness_us()
-    }
-
     /// How long a lease lasts by the leader's clock, in microseconds. The lease ends before any voter grants a vote,
     /// even if the leader's clock runs as slow as allowed and the voters' clocks run as fast as allowed. With 10%
     /// drift, for example, a timeout of 150 ms gives 150 × 0.9 / 1.1 ≈ 123 ms. `None` if lease reads are off.

@@ -97,13 +97,6 @@ impl<C> Node<C> {
         self.durability.issued()
     }
 
-    /// The same as [`last_issued_write`](Node::last_issued_write).
-    #[deprecated(note = "use `last_issued_write`")]
-    #[must_use]
-    pub fn issued(&self) -> Seq {
-        self.last_issued_write()
-    }
-
     /// The current role, with the state that only this role has.
     #[must_use]
     pub fn role(&self) -> &Role {
@@ -129,13 +122,6 @@ impl<C> Node<C> {
         }
     }
 
-    /// The same as [`candidate_state`](Node::candidate_state).
-    #[deprecated(note = "use `candidate_state`")]
-    #[must_use]
-    pub fn candidacy(&self) -> Option<&Candidate> {
-        self.candidate_state()
-    }
-
     /// The leader's state, if this server is the leader.
     #[must_use]
     pub fn leader_state(&self) -> Option<&Leader> {
@@ -143,13 +129,6 @@ impl<C> Node<C> {
             Role::Leader(leader) => Some(leader),
             Role::Follower(_) | Role::PreCandidate(_) | Role::Candidate(_) => None,
         }
-    }
-
-    /// The same as [`leader_state`](Node::leader_state).
-    #[deprecated(note = "use `leader_state`")]
-    #[must_use]
-    pub fn reign(&self) -> Option<&Leader> {
-        self.leader_state()
     }
 
     pub(super) fn expect_leader(&self) -> &Leader {
