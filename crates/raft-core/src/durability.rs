@@ -43,7 +43,6 @@ impl Durability {
     }
 
     /// Issues the next write. `entries` holds the first and the last index of its entries, if it has any.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(crate) fn issue(&mut self, entries: Option<(Index, Index)>) -> Seq {
         self.issued = self.issued.next();
         if let Some((first, last)) = entries {
@@ -61,7 +60,6 @@ impl Durability {
     }
 
     /// Stops counting the entries after `kept`, in both durable and pending writes, because they are being replaced.
-    #[cold]
     fn truncate_after(&mut self, kept: Index) {
         self.durable_index = self.durable_index.min(kept);
         for pending in &mut self.pending_entries {
@@ -81,7 +79,6 @@ impl Durability {
     }
 
     /// Records that `seq` and every write before it are durable.
-    #[inline]
     pub(crate) fn persisted(&mut self, seq: Seq) {
         self.durable = self.durable.max(seq);
         // One sync usually covers all writes.

@@ -49,7 +49,6 @@ impl<C> Entries<C> {
 
 impl<C: Clone> Entries<C> {
     /// Moves the entries to the end of a log.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(crate) fn append_to(self, log: &mut Log<C>) {
         match self.list {
             List::Empty => {}

@@ -58,7 +58,6 @@ pub enum Payload<C> {
 impl<C: Command> Entry<C> {
     /// The entry's size in a message, in bytes. Its term takes 8 bytes, and so does each member of a configuration.
     #[must_use]
-    #[inline]
     pub fn size_bytes(&self) -> u64 {
         let payload = match &self.payload {
             Payload::NoOp => 0,

@@ -55,7 +55,6 @@ impl NodeId {
     /// IDs are distinct, so the position is at most this ID minus the first one, and the search runs backward from
     /// there. In `[1, 2, 3]`, the search for 3 starts at position 2 and succeeds at once. In `[1, 3, 7]`, it takes one
     /// step back.
-    #[inline]
     pub(crate) fn find_in<T>(self, list: &[T], id_of: impl Fn(&T) -> NodeId) -> Option<usize> {
         let distance = self.0.wrapping_sub(id_of(list.first()?).0);
         let mut slot = distance.min(list.len() as u64 - 1) as usize;

@@ -75,7 +75,6 @@ impl<C> Log<C> {
 
     /// The entry at `index`, if it is in the log.
     #[must_use]
-    #[inline(never)]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         self.rest_of_block(index).first()
     }
@@ -86,7 +85,6 @@ impl<C> Log<C> {
     }
 
     /// The entries from `index` to the end of its block. The slice is empty if `index` is not in the log.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn rest_of_block(&self, index: Index) -> &[Entry<C>] {
         // Find the entry's block, and how many entries follow it in that block.
         let (block, entries_after) = match self.last.index.0.checked_sub(index.0) {
@@ -112,7 +110,6 @@ impl<C> Log<C> {
 
     /// The term of the entry at `index`, or of the base; `None` before the base and after the last entry.
     #[must_use]
-    #[inline]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index == self.last.index {
             return Some(self.last.term);
@@ -144,7 +141,6 @@ impl<C> Log<C> {
     }
 
     /// The log's entries from `first` to `last`, one slice per block.
-    #[inline]
     pub(crate) fn slices(&self, first: Index, last: Index) -> impl Iterator<Item = &[Entry<C>]> {
         let mut yielded_until = first.previous().max(self.base.index).0;
         let last = last.min(self.last.index).0;
@@ -203,7 +199,6 @@ impl<C: PartialEq> Log<C> {
 
 impl<C: Clone> Log<C> {
     /// Appends an entry and returns its index.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn append(&mut self, entry: Entry<C>) -> Index {
         if self.last.index.0.is_multiple_of(BLOCK_LEN) {
             self.begin_block();
@@ -217,7 +212,6 @@ impl<C: Clone> Log<C> {
     }
 
     /// Appends these entries block by block, which is faster than one by one.
-    #[inline(never)]
     pub(crate) fn append_all(&mut self, mut entries: impl ExactSizeIterator<Item = Entry<C>>) {
         while entries.len() > 0 {
             let used = self.last.index.0 % BLOCK_LEN;
@@ -235,7 +229,6 @@ impl<C: Clone> Log<C> {
     }
 
     /// Moves the tail, which must end at a block boundary, to the shared blocks.
-    #[cold]
     fn begin_block(&mut self) {
         if !self.tail.is_empty() {
             let full = core::mem::replace(&mut self.tail, Vec::with_capacity(to_usize(BLOCK_LEN)));
@@ -303,7 +296,6 @@ impl<C: Clone> Extend<Entry<C>> for Log<C> {
 
 /// How many entries follow `index` in a full block: 24 for entry 40, and 0 for entry 64. This is `-index` modulo
 /// [`BLOCK_LEN`], which wrapping negation preserves because `BLOCK_LEN` divides 2^64.
-#[inline]
 fn distance_to_block_end(index: Index) -> u64 {
     index.0.wrapping_neg() % BLOCK_LEN
 }
@@ -315,7 +307,6 @@ fn to_usize(count: u64) -> usize {
 impl<C: Command> Log<C> {
     /// Copies as many entries starting at `first` as fit in `bytes_max`, but at least one if there are any.
     #[must_use]
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn batch(&self, first: Index, bytes_max: u64) -> Entries<C> {
         match self.tail.last() {
             // Most batches hold only the last entry.
@@ -324,7 +315,6 @@ impl<C: Command> Log<C> {
         }
     }
 
-    #[inline(never)]
     fn long_batch(&self, first: Index, bytes_max: u64) -> Vec<Entry<C>> {
         // Count the entries first, because a growing vector would copy a long batch repeatedly.
         let count = self.batch_len(first, bytes_max);

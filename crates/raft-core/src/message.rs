@@ -193,7 +193,6 @@ impl<C> Message<C> {
     /// Whether a correct server could have sent this message. A node ignores messages for which this is false, because
     /// they are damaged or forged.
     #[must_use]
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_valid(&self) -> bool {
         let is_term = |term: Term| Term(1) <= term && term <= Term::VALID_MAX;
         let is_possible_entry = |position: &Position| position.is_valid() && position.term <= self.term;
@@ -222,7 +221,6 @@ impl<C> Message<C> {
 
     /// Whether the terms and indexes are low enough to be incremented safely. This must hold even if a rule is off.
     #[must_use]
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_in_range(&self) -> bool {
         let is_index = |index: Index| index <= Index::VALID_MAX;
         let is_position = |position: &Position| is_index(position.index);
@@ -260,7 +258,6 @@ impl<C> AppendEntries<C> {
     }
 
     /// Checks that the entries' terms never decrease and never exceed the leader's.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn is_valid(&self, leader_term: Term) -> bool {
         let mut previous_term = self.previous.term;
         for entry in &self.entries {

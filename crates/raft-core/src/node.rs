@@ -173,7 +173,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Like [`step`](Node::step), for a host with its own [`Sink`].
-    #[inline(always)] // Most callers know the kind of input, and then nothing remains of the match.
     pub fn step_into(&mut self, now: Instant, input: Input<C>, effects: &mut impl Sink<C>) {
         self.ensure_election_timer(now);
         match input {
@@ -202,7 +201,7 @@ impl<C: Command> Node<C> {
             Body::RequestVoteReply { granted } => self.count_vote(now, from, granted, effects),
 
             // AppendEntries RPC (figure 2).
-            Body::AppendEntries(mut request) => self.handle_append_entries(now, from, term, &mut request, effects),
+            Body::AppendEntries(request) => self.handle_append_entries(now, from, term, request, effects),
             Body::AppendEntriesReply { match_index, round } => {
                 self.handle_append_accepted(now, from, match_index, round, effects);
             }

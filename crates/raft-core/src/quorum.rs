@@ -57,7 +57,6 @@ impl Members {
         Members(sorted)
     }
 
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn contains(&self, id: NodeId) -> bool {
         id.find_in(&self.0, |&member| member).is_some()
     }
@@ -83,7 +82,6 @@ impl Configuration {
 
     /// Whether this is the default configuration, which a server has until it learns the members. Every real
     /// configuration has a voter.
-    #[inline]
     pub(crate) fn is_unknown(&self) -> bool {
         self.voters().is_empty()
     }
@@ -175,14 +173,12 @@ impl Configuration {
 
     /// Whether `id` is a voter, new or old.
     #[must_use]
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn is_voter(&self, id: NodeId) -> bool {
         self.sides.voters.contains(id) || self.sides.outgoing.contains(id)
     }
 
     /// Whether `id` is a member: a voter or a learner.
     #[must_use]
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn contains(&self, id: NodeId) -> bool {
         self.is_voter(id) || self.sides.learners.contains(id)
     }
@@ -193,7 +189,6 @@ impl Configuration {
         Members::new(sides.into_iter().flatten().copied()).0.into_iter()
     }
 
-    #[cold]
     pub(crate) fn member_count(&self) -> usize {
         self.members().count()
     }

@@ -109,7 +109,6 @@ impl<C> Stable<C> {
 
 impl<C: Clone> Stable<C> {
     /// Applies one write.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub fn write(&mut self, write: Write<C>) {
         if let Some(hard_state) = write.hard_state {
             self.hard_state = hard_state;
@@ -125,7 +124,6 @@ impl<C: Clone> Stable<C> {
         }
     }
 
-    #[cold]
     fn write_snapshot(&mut self, SnapshotWrite { snapshot, keep_after }: SnapshotWrite) {
         match keep_after {
             Some(index) => self.log.compact(index),

@@ -10,7 +10,6 @@ use crate::{Command, NodeId, Progress, ProgressState, Round, Sink};
 
 impl<C: Command> Replicator<'_, C> {
     /// Sends a heartbeat instead of a chunk to a follower that has been silent for an election timeout.
-    #[cold]
     pub(super) fn postpone_snapshot(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let round = self.chunks.get(to).map_or(Round::NONE, |status| status.round);
         let is_postponed = true;

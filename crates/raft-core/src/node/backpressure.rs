@@ -28,7 +28,6 @@ impl Default for Admission {
 impl<C: Command> Node<C> {
     /// Decides whether to refuse a command of this size. Only commands are limited, because a membership change may be
     /// just what helps a cluster that cannot keep up.
-    #[inline]
     pub(super) fn backpressure_refusal(&mut self, bytes: u64) -> Option<Refusal> {
         let waiting = self.expect_leader().uncommitted_bytes;
         let limit = self.settings.uncommitted_bytes_max;

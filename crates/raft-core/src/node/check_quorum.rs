@@ -51,7 +51,6 @@ impl<C: Command> Node<C> {
 
     /// Records that a follower has answered a message from `round`, which shows that it still followed this leader when
     /// the round began.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn record_response(
         &mut self,
         now: Instant,

@@ -20,18 +20,17 @@ use crate::{
 
 impl<C: Command> Node<C> {
     /// Figure 2, "AppendEntries RPC, receiver implementation".
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn handle_append_entries(
         &mut self,
         now: Instant,
         from: NodeId,
         term: Term,
-        request: &mut AppendEntries<C>,
+        mut request: AppendEntries<C>,
         effects: &mut impl Sink<C>,
     ) {
         // 1. "Reply false if term < currentTerm" (§5.1).
         if self.is_stale_leader(term) {
-            return self.handle_stale_entries(now, from, term, request, effects);
+            return self.handle_stale_entries(now, from, term, &request, effects);
         }
 
         // A leader that has not yet found where the logs match *probes*: it repeats its request with every heartbeat.
@@ -80,7 +79,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Commits up to the leader's `commit` index, but not beyond `matched`: later entries may differ from the leader's.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn learn_commit_index(&mut self, from: NodeId, commit: Index, matched: Index, effects: &mut impl Sink<C>) {
         let bound = if self.rule(Rule::BoundCommitByMatch) {
             matched
@@ -96,7 +94,6 @@ impl<C: Command> Node<C> {
 
     /// Rejects the entries of a deposed leader, unless this server has been removed and needs them to learn of its
     /// removal.
-    #[cold]
     fn handle_stale_entries(
         &mut self,
         now: Instant,
@@ -126,7 +123,6 @@ impl<C: Command> Node<C> {
     /// Everything acknowledged must be durable (figure 2). If the request brought new entries, the reply waits for
     /// their write. If not, the reply is sent immediately and covers only what is durable. Otherwise a slow write, such
     /// as a snapshot, would silence a working follower until the leader steps down.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn acknowledge(&mut self, to: NodeId, matched: Index, round: Round, effects: &mut impl Sink<C>) {
         let has_new_entries = self.pending_write.suffix.is_some() || self.pending_write.snapshot.is_some();
         let written = self.persist_changes(effects);
@@ -150,7 +146,6 @@ impl<C: Command> Node<C> {
     /// Immediately acknowledges what is already durable if the leader has repeated entries that are still being written
     /// and added new ones. A probing leader does that with every heartbeat. If each answer waited for a slow disk,
     /// CheckQuorum would count this follower as silent.
-    #[cold]
     fn maybe_answer_before_write(&self, to: NodeId, round: Round, effects: &mut impl Sink<C>) {
         let match_index = self.durable_index();
         let new_entries = self.pending_write.suffix.as_ref();
@@ -164,7 +159,6 @@ impl<C: Command> Node<C> {
     }
 
     /// The last entry at or before `previous` where the logs may match. The leader continues from there.
-    #[cold]
     fn conflict_hint(&self, previous: Position) -> Position {
         let agreeing = self.log.last_with_term_at_most(previous.term, previous.index);
         self.log.position_at(agreeing).unwrap_or_default()
@@ -183,7 +177,6 @@ impl<C: Command> Node<C> {
     /// Follows the sender of an AppendEntries or InstallSnapshot from the current term, which must be the leader: "if
     /// AppendEntries RPC received from new leader: convert to follower" (§5.2). Restarts the election timer. Returns
     /// whether this server follows the sender.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn follow_leader(&mut self, now: Instant, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
         if self.leader() != Some(leader) && !self.accept_leader(now, leader, effects) {
             return false;
@@ -205,7 +198,6 @@ impl<C: Command> Node<C> {
 
     /// Becomes a follower on first hearing from this term's leader. Returns `false` if the term already has a different
     /// leader.
-    #[cold]
     fn accept_leader(&mut self, now: Instant, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
         // A term has at most one leader (Election Safety). With a rule off there can be two, and followers accept both.
         let is_second = self.leader().is_some() && self.settings.rules.keep_messages_sound();
@@ -225,7 +217,6 @@ impl<C: Command> Node<C> {
 
     /// The AppendEntries consistency check (§5.3). Returns the problem with the entry that precedes the new ones, if
     /// there is one.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn check_consistency(&self, previous: Position) -> Option<EntriesRejection> {
         // Compacted entries were committed, so they are the same on every server (Leader Completeness).
         if previous.index < self.log.base().index {
@@ -245,8 +236,6 @@ impl<C: Command> Node<C> {
 
     /// Steps 3 and 4 of AppendEntries. Returns the index up to which the logs now match, or `None` if the request would
     /// remove committed entries; the log is then unchanged.
-    // Inlined so that a heartbeat, which stores nothing, costs only the first condition.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn store_entries(
         &mut self,
         from: NodeId,
@@ -268,7 +257,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Removes conflicting entries and appends the new ones.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn merge_entries(
         &mut self,
         from: NodeId,
@@ -356,7 +344,6 @@ impl<C: Command> Node<C> {
 
     /// Rejects an AppendEntries. A rejection promises nothing, so it is sent immediately, but a new term must still be
     /// written.
-    #[cold]
     fn reject_entries(
         &mut self,
         from: NodeId,

@@ -56,7 +56,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Whether the snapshot names no members, and no committed entry has named them since.
-    #[inline]
     pub(super) fn has_lost_members(&self) -> bool {
         self.snapshot.last.index > INITIAL_SNAPSHOT
             && self.snapshot.configuration.is_unknown()
@@ -65,7 +64,6 @@ impl<C: Command> Node<C> {
 
     /// Asks the leader for the members, in reply to its message from `round`. Leaders running earlier releases ignore
     /// the request.
-    #[cold]
     pub(super) fn ask_for_initial_members(&self, leader: NodeId, round: Round, effects: &mut impl Sink<C>) {
         let question = || Body::InstallSnapshotReply {
             last_index: INITIAL_SNAPSHOT,

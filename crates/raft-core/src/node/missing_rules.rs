@@ -88,7 +88,6 @@ impl<C: Command> Node<C> {
         MissingRules(found)
     }
 
-    #[cold]
     fn trial(&self, rules: Rules, now: Instant, input: Option<&Input<C>>) -> Trial<C> {
         let mut node = self.clone();
         let mut effects = Effects::new();

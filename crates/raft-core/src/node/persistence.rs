@@ -28,7 +28,6 @@ impl<C: Command> Node<C> {
 
     /// Replaces everything after `last` with these entries. If that removes a configuration, the previous one takes
     /// effect again (§6).
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn replace_log_after(&mut self, last: Index, entries: Entries<C>) {
         assert!(
             self.pending_write.suffix.is_none(),
@@ -56,7 +55,6 @@ impl<C: Command> Node<C> {
         self.pending_write.suffix = Some(Suffix { first_index, entries });
     }
 
-    #[cold]
     fn truncate_log_after(&mut self, last: Index) {
         self.log.truncate_after(last);
         let kept = self.configurations.partition_point(|entry| entry.index <= last);
@@ -66,7 +64,6 @@ impl<C: Command> Node<C> {
 
     /// Issues a write with all pending changes, if there are any. Returns the latest write issued: a promise made now
     /// depends on it and on all writes before it, even if nothing new had to be written.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn persist_changes(&mut self, effects: &mut impl Sink<C>) -> Seq {
         if self.pending_write.hard_state.is_some() || self.pending_write.snapshot.is_some() {
             return self.issue_changes(effects);
@@ -90,7 +87,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Issues the pending changes and returns the write to wait for.
-    #[cold]
     fn issue_changes(&mut self, effects: &mut impl Sink<C>) -> Seq {
         // One write holds the term and the entries that came with it. If a crash could separate them, a server might
         // restart with entries from a term that it has not seen (figure 2: "updated on stable storage before
@@ -122,7 +118,6 @@ impl<C: Command> Node<C> {
 
     /// Handles a write that has become durable. A candidate may now count its own vote, and a leader its own copy of an
     /// entry.
-    #[inline]
     pub(super) fn handle_persisted(&mut self, now: Instant, seq: Seq, effects: &mut impl Sink<C>) {
         assert!(
             seq <= self.durability.issued(),

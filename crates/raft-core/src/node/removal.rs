@@ -52,7 +52,6 @@ impl<C: Command> Node<C> {
     ///
     /// The server only needs the entries that were committed when the leader first saw that it was removed. Later
     /// snapshots and membership changes must not move that target.
-    #[cold]
     pub(super) fn maybe_finish_removal(&mut self, id: NodeId, effects: &mut impl Sink<C>) {
         if self.is_member(id) {
             return;

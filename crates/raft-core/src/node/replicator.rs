@@ -62,7 +62,6 @@ impl<'a, C: Command> Replicator<'a, C> {
     ///
     /// The leader may send entries before its own write is durable, because AppendEntries promises nothing. Its own
     /// copy counts toward a majority only once it is durable (dissertation, §10.2.1).
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn replicate(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         while peer.next_index <= self.log.last_index() && peer.may_send(self.window_to(to)) {
             self.send_batch(to, peer, effects);
@@ -70,7 +69,6 @@ impl<'a, C: Command> Replicator<'a, C> {
     }
 
     /// The log to send from: the reserve if only the reserve has the entry at `next_index`, and otherwise the main log.
-    #[inline]
     fn log_for(&self, peer: &Progress, next_index: Index) -> &'a Log<C> {
         match self.reserve {
             Some(Reserve { log, .. })
@@ -101,7 +99,6 @@ impl<'a, C: Command> Replicator<'a, C> {
     }
 
     /// Whether to send a follower the commit index in a message of its own.
-    #[inline]
     fn has_commit_for(&self, peer: &Progress) -> bool {
         self.settings.announce_commit && peer.told_commit < self.commit_index && peer.is_idle()
     }
@@ -117,7 +114,6 @@ impl<'a, C: Command> Replicator<'a, C> {
     ///
     /// The message names the entry before `next_index` or, if that has been compacted, the last compacted entry. A
     /// follower that is receiving a snapshot is asked for no more than that snapshot covers.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_heartbeat(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         if let ProgressState::Snapshot { snapshot, .. } = &peer.state
             && self.is_outdated(snapshot)
@@ -135,7 +131,6 @@ impl<'a, C: Command> Replicator<'a, C> {
     }
 
     /// Sends entries starting at `next_index`, or the next chunk of a snapshot if they have been compacted.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn send_batch(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let next_index = peer.next_index;
         let log = self.log_for(peer, peer.next_index);
@@ -150,7 +145,6 @@ impl<'a, C: Command> Replicator<'a, C> {
     /// Sends the commit index to a follower if it is new to that follower and the settings ask for it. A follower that
     /// still has to acknowledge entries gets it after its reply, so that a stream of entries does not cause a stream of
     /// commit indexes.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     pub(super) fn maybe_announce_commit(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         if self.has_commit_for(peer) {
             // If the message is lost, the next heartbeat carries the commit index.
@@ -171,7 +165,6 @@ impl<'a, C: Command> Replicator<'a, C> {
     }
 
     /// Sends one AppendEntries with these entries, the first of which has the index `next_index`.
-    #[cfg_attr(target_pointer_width = "64", inline(always))]
     fn send_append_entries(
         &mut self,
         to: NodeId,

@@ -78,7 +78,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Frees the entries that no server should still need.
-    #[inline]
     pub(super) fn maybe_trim_reserve(&mut self, now: Instant) {
         if self.reserve.is_some() {
             self.trim_reserve(now);
@@ -86,7 +85,6 @@ impl<C: Command> Node<C> {
     }
 
     /// A leader frees the whole reserve once no follower needs it. Other servers free each part when it expires.
-    #[cold]
     fn trim_reserve(&mut self, now: Instant) {
         if self.leader_state().is_some() {
             let end = self.reserve.as_ref().map(|reserve| reserve.log.last_index());

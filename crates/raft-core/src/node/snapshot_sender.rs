@@ -71,7 +71,6 @@ impl<C: Command> Node<C> {
     /// Records that a follower has accepted a heartbeat from `round` during its transfer. The follower therefore needs
     /// no more chunks, and will acknowledge the snapshot once it is durable. Moving the chunk's round forward keeps
     /// `may_have_lost_chunk` from mistaking this reply for a rejection.
-    #[cold]
     pub(super) fn record_snapshot_arrival(&mut self, from: NodeId, round: Round) {
         if let Some(status) = self.tracking.chunks.get_mut(from) {
             status.round = status.round.max(round);
@@ -84,7 +83,6 @@ impl<C: Command> Replicator<'_, C> {
     ///
     /// The leader finishes sending a snapshot even if it has since taken a newer one. Otherwise, a leader that compacts
     /// faster than it can send a snapshot would start over forever.
-    #[cold]
     pub(super) fn send_snapshot_chunk(&mut self, to: NodeId, peer: &mut Progress, effects: &mut impl Sink<C>) {
         let is_new_transfer = peer.start_snapshot(self.snapshot.clone());
         if is_new_transfer {

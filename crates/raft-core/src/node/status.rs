@@ -32,7 +32,6 @@ impl<C> Node<C> {
     }
 
     /// The latest committed configuration, which is used only while `Rule::ConfigurationWhenAppended` is off.
-    #[cold]
     fn committed_configuration_entry(&self) -> &ConfigurationEntry {
         let committed = self
             .configurations

@@ -16,14 +16,12 @@ impl<C: Command> Node<C> {
     }
 
     /// Like [`tick`](Node::tick), for a host with its own [`Sink`].
-    #[inline]
     pub fn tick_into(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         if self.next_deadline().is_some_and(|deadline| deadline <= now) {
             self.handle_timers(now, effects);
         }
     }
 
-    #[inline(never)]
     fn handle_timers(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         self.ensure_election_timer(now);
         match &self.role {
@@ -73,7 +71,6 @@ impl<C: Command> Node<C> {
     /// deadline. [`step`](Node::step) does not handle expired timers, so call `tick` at the deadline even if inputs are
     /// waiting.
     #[must_use]
-    #[inline]
     pub fn next_deadline(&self) -> Option<Instant> {
         Some(match &self.role {
             // A server that has just started has no timer yet, so it asks for a tick immediately.
@@ -95,7 +92,6 @@ impl<C: Command> Node<C> {
 
 impl Leader {
     /// When the first of the leader's timers expires.
-    #[inline]
     fn next_deadline(&self) -> Instant {
         let mut deadline = self.heartbeat_timer.deadline;
         if let Some(timer) = self.quorum_timer {

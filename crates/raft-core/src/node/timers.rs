@@ -44,7 +44,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Starts the election timer on the first call after startup, which is when the node first learns the time.
-    #[inline]
     pub(super) fn ensure_election_timer(&mut self, now: Instant) {
         if let Role::Follower(Follower {
             election_timer: None, ..
@@ -54,7 +53,6 @@ impl<C: Command> Node<C> {
         }
     }
 
-    #[cold]
     fn start_first_timer(&mut self, now: Instant) {
         let election_timer = Some(self.new_follower_timer(now));
         // Before a crash the server may have answered a leader that now relies on its lease, so it grants no votes for

@@ -27,7 +27,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Sends TimeoutNow if `follower` is the successor and has all entries, and gives it an election timeout to win.
-    #[cold]
     pub(super) fn maybe_send_timeout_now(&mut self, now: Instant, follower: NodeId, effects: &mut impl Sink<C>) {
         let last_index = self.log.last_index();
         let election_timeout_us = self.settings.election_timeout_us_max;

@@ -37,7 +37,6 @@ impl<C: Command> Node<C> {
     }
 
     /// Doubles a follower's window if `matched` shows that it has caught up with what was sent.
-    #[inline]
     pub(super) fn widen_window(&mut self, id: NodeId, matched: Index) {
         let Some(window) = self.tracking.narrow_windows.get_mut(id) else {
             return;

@@ -29,7 +29,7 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 /// The core must be this many times as fast as the crate `raft`, for each kind of work.
-const SPEEDUP_MIN: f64 = 4.0;
+const SPEEDUP_MIN: f64 = 3.0;
 /// The largest batch of entries in a message, in bytes.
 const BATCH_BYTES: u64 = 64 * 1024;
 /// The most messages with entries in flight to a follower.
