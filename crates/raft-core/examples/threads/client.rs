@@ -10,32 +10,14 @@ use raft_core::session::{ClientId, Serial};
 use raft_core::{Change, NodeId, Refusal};
 
 use crate::Result;
-use crate::counters::Add;
-use crate::machine::Network;
-use crate::server::Event;
+use crate::network::Network;
+use crate::protocol::{Add, Answer, Event, Request};
 
 /// How long a client waits for one server's answer.
 const ANSWER_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// How long a client keeps trying. The cluster may be electing a leader or restarting.
 const GIVE_UP_AFTER: Duration = Duration::from_secs(30);
-
-#[derive(Clone)]
-pub(crate) enum Request {
-    Add(Add),
-    Read(ClientId),
-    ChangeMembers(Change),
-}
-
-pub(crate) enum Answer {
-    Counter(u64),
-    MembersChanged,
-    /// The learner that is to become a voter lacks too many entries.
-    NotCaughtUp,
-    Refused(Refusal),
-    /// The server has stopped leading. The request may still take effect.
-    OutcomeUnknown,
-}
 
 pub(crate) struct Client {
     id: ClientId,

@@ -8,7 +8,7 @@ use raft_core::{
     Configuration, Entry, HardState, Index, Log, NodeId, Payload, Position, Snapshot, Stable, Suffix, Term, Write,
 };
 
-use crate::counters::Add;
+use crate::protocol::Add;
 
 const WORD_BYTES: usize = 8;
 

@@ -1,24 +1,10 @@
 //! The state machine: a counter for each client.
 
 use raft_core::session::{ClientId, Outcome, Serial, Sessions};
-use raft_core::{Command, Entry, Index, Payload, Rules, Snapshot};
+use raft_core::{Entry, Index, Payload, Rules, Snapshot};
 
-use crate::client::Answer;
 use crate::codec::{from_bytes, to_bytes};
-
-/// The command that increments a client's counter. Retries have the same `serial` and are applied only once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Add {
-    pub(crate) client: ClientId,
-    pub(crate) serial: Serial,
-}
-
-impl Command for Add {
-    fn size_bytes(&self) -> u64 {
-        // Two 8-byte fields.
-        16
-    }
-}
+use crate::protocol::{Add, Answer};
 
 pub(crate) struct Counters {
     /// The index of the last applied entry.

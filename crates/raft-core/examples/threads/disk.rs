@@ -12,9 +12,8 @@ use std::sync::mpsc::{Receiver, Sender};
 use raft_core::{Configuration, Seq, Stable, Write};
 
 use crate::codec;
-use crate::counters::Add;
-use crate::machine::Power;
-use crate::server::Event;
+use crate::power::Power;
+use crate::protocol::{Add, Event};
 
 pub(crate) struct Disk {
     path: PathBuf,

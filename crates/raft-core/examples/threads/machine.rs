@@ -1,19 +1,17 @@
-//! The simulated hardware: computers that can lose power, and a network of channels.
+//! A simulated computer, which can lose power.
 
-use std::collections::BTreeMap;
 use std::io;
-use std::ops::Bound;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::mpsc::{self, Sender};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, mpsc};
 use std::thread::{self, JoinHandle};
 
-use raft_core::{Configuration, Message, NodeId};
+use raft_core::{Configuration, NodeId};
 
-use crate::counters::Add;
 use crate::disk::Disk;
-use crate::server::{Event, Server};
+use crate::network::Network;
+use crate::power::Power;
+use crate::protocol::Event;
+use crate::server::Server;
 
 /// A computer that runs one server.
 pub(crate) struct Machine {
@@ -89,59 +87,4 @@ pub(crate) fn cut_all_power(machines: &mut [Machine]) -> io::Result<()> {
         running.power.cut();
     }
     machines.iter_mut().try_for_each(Machine::cut_power)
-}
-
-/// The power supply. Only the disk checks it, because everything else that a server has is lost with its thread.
-#[derive(Clone, Default)]
-pub(crate) struct Power {
-    is_cut: Arc<AtomicBool>,
-}
-
-impl Power {
-    fn cut(&self) {
-        self.is_cut.store(true, Ordering::Relaxed);
-    }
-
-    pub(crate) fn is_cut(&self) -> bool {
-        self.is_cut.load(Ordering::Relaxed)
-    }
-}
-
-/// The inboxes of the running servers. A message to a server that is not running is lost.
-#[derive(Default)]
-pub(crate) struct Network {
-    inboxes: Mutex<BTreeMap<NodeId, Sender<Event>>>,
-}
-
-impl Network {
-    fn inboxes(&self) -> MutexGuard<'_, BTreeMap<NodeId, Sender<Event>>> {
-        self.inboxes.lock().expect("a thread panicked while it held the lock")
-    }
-
-    fn connect(&self, id: NodeId, inbox: Sender<Event>) {
-        self.inboxes().insert(id, inbox);
-    }
-
-    fn disconnect(&self, id: NodeId) {
-        self.inboxes().remove(&id);
-    }
-
-    /// The next server in ascending order of IDs, or the first one after the last.
-    pub(crate) fn server_after(&self, id: NodeId) -> NodeId {
-        let inboxes = self.inboxes();
-        let mut later = inboxes.range((Bound::Excluded(id), Bound::Unbounded));
-        let next = later.next().or_else(|| inboxes.first_key_value());
-        next.map_or(id, |(&next, _)| next)
-    }
-
-    pub(crate) fn send(&self, to: NodeId, event: Event) {
-        if let Some(inbox) = self.inboxes().get(&to) {
-            // A server that has just stopped receives nothing.
-            let _ = inbox.send(event);
-        }
-    }
-
-    pub(crate) fn deliver(&self, message: Message<Add>) {
-        self.send(message.to, Event::Message(message));
-    }
 }

@@ -5,15 +5,18 @@
 //! its counter to n: a lower value means that an acknowledged write was lost, a higher one that a write was applied
 //! twice.
 //!
-//! Copy `server`, `disk` and `codec`: they do what the crate's documentation asks of a host, in its order. `machine`
-//! simulates the network and the power supply. The example has no network between processes, and does not tell an
-//! interrupted last write from a damaged disk.
+//! Copy `server`, `disk` and `codec`, with the types in `protocol`: they do what the crate's documentation asks of a
+//! host, in its order. `machine`, `network` and `power` simulate the hardware. The example has no network between
+//! processes, and does not tell an interrupted last write from a damaged disk.
 
 mod client;
 mod codec;
 mod counters;
 mod disk;
 mod machine;
+mod network;
+mod power;
+mod protocol;
 mod server;
 
 use std::error::Error;
@@ -28,7 +31,8 @@ use raft_core::session::ClientId;
 use raft_core::{Change, Configuration, NodeId};
 
 use client::Client;
-use machine::{Machine, Network};
+use machine::Machine;
+use network::Network;
 
 /// The administrator is a client without a counter.
 const ADMINISTRATOR: ClientId = ClientId(0);

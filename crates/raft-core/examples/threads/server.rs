@@ -17,25 +17,15 @@ use raft_core::{
     Settings, Stable, Term, Write,
 };
 
-use crate::client::{Answer, Request};
-use crate::counters::{Add, Counters};
-use crate::machine::Network;
+use crate::counters::Counters;
+use crate::network::Network;
+use crate::protocol::{Add, Answer, Event, Request};
 
 /// A server writes a snapshot after this many entries. A real server waits for many thousands.
 const ENTRIES_PER_SNAPSHOT: u64 = 100;
 
 /// How many entries a learner may lack when it becomes a voter.
 const ENTRIES_BEHIND_MAX: u64 = 50;
-
-/// An input of a server.
-pub(crate) enum Event {
-    Message(Message<Add>),
-    Request(Request, Sender<Answer>),
-    /// This write and all writes before it are durable.
-    Persisted(Seq),
-    DiskFailed(io::Error),
-    PowerCut,
-}
 
 pub(crate) struct Server {
     node: Node<Add>,
