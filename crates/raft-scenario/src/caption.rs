@@ -17,7 +17,7 @@ use raft_core::session::ClientId;
 use raft_core::{Index, NodeId};
 
 use crate::LocalizedText;
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::presentation::Presentation;
 use crate::server_selector::ServerSelector;
 use crate::task::{Choice, Task};

@@ -3,9 +3,10 @@
 //! An attempt is a recording. It must begin with the history that the task's author set up, continue with allowed
 //! moves only, and meet the task's goals. A *move* is one action by the reader, and can consist of several commands.
 
-use crate::allowed::{Allowed, Objection};
+use crate::allowed::Allowed;
 use crate::progress::{Forged, GoalProgress};
 use crate::task::Task;
+use crate::tool::Objection;
 use raft_sim::{Command, Config, Moment, Recording};
 
 /// Judges any recording at any moment. A call for a later moment of the same history replays only the new steps.

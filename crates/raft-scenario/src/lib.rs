@@ -97,6 +97,7 @@ mod ending;
 mod error;
 mod evaluate;
 mod failure;
+mod failure_kind;
 mod file;
 mod head;
 mod homework;
@@ -134,12 +135,13 @@ mod tally;
 mod task;
 mod timeouts;
 mod times;
+mod tool;
 mod truth;
 mod warning;
 
 use raft_core::{Instant, NodeId, Rules};
 
-pub use allowed::{Allowed, Limit, Objection, Permit, Tool};
+pub use allowed::{Allowed, Permit};
 pub use attempts::{Attempts, Judged};
 pub use caption::{Annotation, Caption, Highlight, Lifeline, Narration, NoteOwner, Stop};
 pub use completion::{Completions, completions};
@@ -148,7 +150,8 @@ pub use condition::{
 };
 pub use error::{NameKind, ParseError, ParseErrorKind};
 pub use evaluate::{CountedEvents, Evidence, WaitingClient};
-pub use failure::{Defeat, Failure, FailureKind};
+pub use failure::Failure;
+pub use failure_kind::{Defeat, FailureKind};
 pub use file::{DecodedFile, Decoder, decode};
 pub use homework::without_solution;
 pub use instruction::{
@@ -171,6 +174,7 @@ pub use size::SizeLimit;
 pub use tally::Sample;
 pub use task::{Choice, Goal, Task};
 pub use times::Times;
+pub use tool::{Limit, Objection, Tool};
 pub use truth::Unknown;
 pub use warning::Warning;
 

@@ -12,7 +12,7 @@ use raft_core::session::ClientId;
 use raft_core::{Body, Index, NodeId, Payload, Term};
 
 use crate::error::{ParseError, ParseErrorKind};
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::line::Line;
 use crate::server_selector::ServerSelector;
 use raft_sim::{InFlight, MessageId, Operation, Packet, World, kv};

@@ -8,7 +8,7 @@
 use raft_core::{Instant, NodeId, Rule, Rules, Term};
 use raft_sim::{Config, ManualTimeout, Property, World};
 
-use crate::failure::Defeat;
+use crate::failure_kind::Defeat;
 use crate::line::TIME_US_MAX;
 use crate::server_selector::current_configuration;
 use crate::{Block, Condition, Instruction, LinkChange, ScriptAction, ServerAction, ServerSelector, ServerState, When};

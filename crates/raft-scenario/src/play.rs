@@ -23,7 +23,8 @@ use raft_core::Instant;
 
 use crate::caption::{Lifeline, Narration, Stop};
 use crate::evaluate::Evidence;
-use crate::failure::{Failure, FailureKind};
+use crate::failure::Failure;
+use crate::failure_kind::FailureKind;
 use crate::{Block, Condition, LocalizedText, Puzzle, Scenario, ScriptAction, Warning, When};
 use raft_sim::{Event, Moment, Property, Recording, TraceHash, World};
 use runner::ScriptRunner;

@@ -1,7 +1,7 @@
 //! Puzzles: scenarios whose first caption is a task, and whose script can continue with a solution.
 
 use crate::LocalizedText;
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::judge::{Judge, Verdict};
 use crate::task::Task;
 use raft_sim::{Moment, Recording};

@@ -3,7 +3,7 @@
 use raft_core::{Index, Node, NodeId, Refusal};
 
 use crate::condition::{Condition, EventFilter, ServerEvent};
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::instruction::describe_request;
 use crate::server_selector::ServerSelector;
 use raft_sim::{Command, Event, EventKind, World};

@@ -9,7 +9,8 @@
 use raft_core::{Change, NodeId};
 use raft_sim::{Command, Links, Moment};
 
-use super::{Allowed, Limit, Objection, Tool};
+use super::Allowed;
+use crate::tool::{Limit, Objection, Tool};
 
 /// The commands of one click are at most this many microseconds apart, because the timeline rounds their times.
 const CLICK_US_MAX: u64 = 100;

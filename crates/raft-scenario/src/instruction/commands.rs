@@ -9,7 +9,7 @@ use raft_core::{NodeId, Settings};
 
 use super::server_action::link_command;
 use super::{Group, Instruction, LinkChange, LinkEnds, MessageScope, ServerAction};
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::server_selector::ServerSelector;
 use crate::{MessageFilter, Setting};
 use raft_sim::{Command, Links, MessageId, Server, World};

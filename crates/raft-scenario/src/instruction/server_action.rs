@@ -2,7 +2,7 @@
 
 use raft_core::NodeId;
 
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use raft_sim::{Command, Server, World};
 
 /// Generates `ServerAction`, its `PHRASES` and its `commands` from rows of the form `Variant [phrases] => commands;`.

@@ -3,7 +3,7 @@
 use raft_core::NodeId;
 use raft_sim::World;
 
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::server_selector::ServerSelector;
 
 impl ServerSelector {

@@ -8,7 +8,7 @@ use raft_sim::Moment;
 use super::runner::{FutureServer, NO_LINE, OpenQuestion, ScriptRunner};
 use crate::caption::{Caption, Lifeline, NoteOwner, Stop};
 use crate::condition::Condition;
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::server_selector::ServerSelector;
 use crate::{LocalizedText, Puzzle};
 

@@ -12,7 +12,7 @@ use raft_core::{ElectionStyle, Instant, NodeId};
 use raft_sim::{Command, World};
 
 use super::runner::{FaultRule, ScriptRunner};
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::instruction::{Instruction, MessageScope, ServerAction};
 use crate::refusal::refusal_failure;
 

@@ -4,7 +4,7 @@ use raft_core::{Change, Configuration, NodeId};
 use raft_sim::{Command, Server, World};
 
 use super::AdminRequest;
-use crate::failure::FailureKind;
+use crate::failure_kind::FailureKind;
 use crate::server_selector::{ServerSelector, current_configuration};
 
 impl AdminRequest {
