@@ -18,8 +18,8 @@ pub struct Practice {
     pub prediction: Option<Prediction>,
     /// The offered actions that the puzzle forbids right now, each with the reason.
     pub forbidden: Vec<(Action, Text)>,
-    /// Why the puzzle forbids each [`RowButton`], if it does.
-    pub buttons: [Option<Text>; 4],
+    /// The buttons that the puzzle forbids right now, each with the reason.
+    pub forbidden_buttons: Vec<(RowButton, Text)>,
     /// Why the puzzle forbids the network sliders, if it does.
     pub no_dials: Option<Text>,
     /// Why the puzzle forbids switching rules and options, if it does.
@@ -33,9 +33,16 @@ impl Practice {
             .iter()
             .find_map(|(other, why)| (other == action).then_some(why))
     }
+
+    /// Why the puzzle does not allow a button.
+    pub fn why_not_button(&self, button: RowButton) -> Option<&Text> {
+        self.forbidden_buttons
+            .iter()
+            .find_map(|(other, why)| (*other == button).then_some(why))
+    }
 }
 
-/// The buttons below the ring that a puzzle can forbid, as indexes into [`Practice::buttons`].
+/// The buttons below the ring that a puzzle can forbid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowButton {
     Write,

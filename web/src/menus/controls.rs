@@ -260,7 +260,7 @@ impl RowState {
 
     /// The reason why the open puzzle forbids a button, or `None` if the button is allowed.
     pub(crate) fn why_not(&self, button: RowButton) -> Option<&Text> {
-        self.practice.as_ref()?.buttons[button as usize].as_ref()
+        self.practice.as_ref()?.why_not_button(button)
     }
 
     pub(crate) fn read_name(&self) -> Text {

@@ -54,8 +54,8 @@ fn forbidden_actions_are_disabled_and_ignored() {
     // The write button is disabled, and a server's menu is empty.
     session.update(Action::Mark { server: 2 });
     let scene = session.scene();
-    let reasons_for_disabling = &scene.practice.as_ref().unwrap().buttons;
-    assert!(reasons_for_disabling[RowButton::Write as usize].is_some());
+    let practice = scene.practice.as_ref().unwrap();
+    assert!(practice.why_not_button(RowButton::Write).is_some());
     assert_eq!(scene.menu.as_ref().unwrap().rows, []);
 
     // One cut is allowed, but a second one is not.

@@ -66,7 +66,6 @@ impl<'a> Limits<'a> {
 
     /// The reasons for disabling the page's controls. The other fields of [`Practice`] keep their defaults.
     pub(super) fn view(&self, selected: &Selected) -> Practice {
-        let buttons = [RowButton::Write, RowButton::Read, RowButton::Partition, RowButton::Heal];
         // A puzzle allows all sliders or none, and likewise all switches, so any one command can represent its group.
         let slider_command = Command::SetLoss { on: Links::All, ppm: 0 };
         let switch_command = Command::SetRule {
@@ -74,12 +73,27 @@ impl<'a> Limits<'a> {
             on: false,
         };
         Practice {
-            buttons: buttons.map(|button| self.why_not(&[self.sample_command(button)])),
+            forbidden_buttons: self.forbidden_buttons(),
             forbidden: self.forbidden_actions(selected),
             no_dials: self.why_not(&[slider_command]),
             no_switches: self.why_not(&[switch_command]),
             ..Practice::default()
         }
+    }
+
+    /// The forbidden buttons below the ring, with the reasons. Each is judged by a sample of its commands.
+    fn forbidden_buttons(&self) -> Vec<(RowButton, Text)> {
+        let requests = Requests::new(self.timeline);
+        let samples = [
+            (RowButton::Write, requests.write_next()),
+            (RowButton::Read, requests.read_next()),
+            (RowButton::Partition, Command::Partition { groups: Vec::new() }),
+            (RowButton::Heal, Command::HealAll),
+        ];
+        samples
+            .into_iter()
+            .filter_map(|(button, command)| Some((button, self.why_not(&[command])?)))
+            .collect()
     }
 
     /// The forbidden actions in the selected server's menu, the Cluster menu and the details panel, with the reasons.
@@ -113,16 +127,6 @@ impl<'a> Limits<'a> {
             _ => Vec::new(),
         };
         self.why_not(&commands)
-    }
-
-    /// A sample of the kind of command that the button sends, for asking whether the puzzle allows the button.
-    fn sample_command(&self, button: RowButton) -> Command {
-        match button {
-            RowButton::Write => Requests::new(self.timeline).write_next(),
-            RowButton::Read => Requests::new(self.timeline).read_next(),
-            RowButton::Partition => Command::Partition { groups: Vec::new() },
-            RowButton::Heal => Command::HealAll,
-        }
     }
 
     fn menu_items(&self, server: u64) -> impl Iterator<Item = MenuItem> {
