@@ -6,10 +6,8 @@ mod claims;
 mod clauses;
 mod clips;
 mod controls;
-mod evidence;
 mod film;
 mod formats;
-mod frozen;
 #[path = "../../raft-core/tests/limit/mod.rs"]
 mod limit;
 mod logs;

@@ -5,7 +5,6 @@ mod causes;
 mod client_timeouts;
 mod elections;
 mod initial_disks;
-mod other_quorums;
 mod reasons;
 mod terms;
 mod violations;

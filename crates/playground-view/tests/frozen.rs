@@ -3,9 +3,9 @@
 
 use std::fmt::Write as _;
 
-use playground_session::model::example::Example;
-use playground_session::view::library;
+use playground_model::example::Example;
 use playground_text::Lang;
+use playground_view::library;
 
 #[test]
 fn no_history_step_or_question_has_changed() {

@@ -1,7 +1,7 @@
 //! A failed condition shows what it looked at.
 
-use playground_session::view::describe_evidence;
 use playground_text::Lang;
+use playground_view::describe_evidence;
 use raft_scenario::Scenario;
 
 /// Checks the evidence of a script's only failure. S1 leads three servers, and the script begins at 42 ms.

@@ -1,7 +1,7 @@
 //! With a rule about majorities off, a reason has the numbers by which the server decided.
 
-use playground_session::view::transcribe;
 use playground_text::Lang;
+use playground_view::transcribe;
 use raft_scenario::Scenario;
 
 /// The reason for the last event whose line contains `what`.
