@@ -1,4 +1,4 @@
-//! What a server compares when a vote request or an AppendEntries arrives, and with what result.
+//! A *comparison* is what a server checks when a vote request or an AppendEntries arrives, and with what result.
 
 use std::cmp::Ordering;
 

@@ -1,4 +1,5 @@
-//! What a film draws of causes that take no time in the cluster. None of it is part of the cluster's state.
+//! The *staging* is what a film adds to one scene: the causes that take no time in the cluster, and the comparisons that
+//! servers make. None of it is part of the cluster's state.
 
 use std::rc::Rc;
 

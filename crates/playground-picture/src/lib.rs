@@ -13,6 +13,9 @@
 //! - A *tally* is a row of dots that counts votes or copies toward a majority.
 //! - A *flight* is a message on its way, and a *wall* separates the sides of a partition.
 //! - The *key* is the legend below the ring.
+//!
+//! There is one file per kind of mark, and `sequence/` draws the sequence diagram. In `layout/`, `seating.rs` fits the
+//! servers and their cards into an area, and `routes.rs` gives each link two lanes.
 
 #![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]

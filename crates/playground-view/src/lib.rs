@@ -1,6 +1,10 @@
 //! Turns a timeline into a scene, with one file for each part of the page.
 //!
 //! Start at `builder.rs`, which assembles the parts and reuses those that have not changed since the previous scene.
+//! `sequence/` collects the sequence diagram, and `explain/` turns events into sentences, causes and details.
+//!
+//! The *story* (`explain/story.rs`) tells what has happened, one line per event, under "What happened". The *situation*
+//! (`situation.rs`) is what is true now. The headline, the first steps, the cards and the warning all describe it.
 
 #![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]

@@ -6,7 +6,7 @@
 //! - `lifelines` and `labels`: the sequence diagram's columns and labels.
 //!
 //! The scenario parser leaves their values as text, because only the page knows those words. In the header, the lines
-//! apply to the whole example. Below a caption, they apply to its stop.
+//! apply to the whole example. Below a caption, they apply to its stop, and are that caption's *look*.
 
 use playground_model::sequence_options::{PictureKind, SequenceOptions, StopLook};
 use playground_model::table::Omissions;

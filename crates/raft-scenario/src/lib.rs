@@ -82,6 +82,12 @@
 //! continues after the second time; an expectation fails if it happened a third time.
 //!
 //! `docs/scenarios.md` lists all instructions, messages and conditions.
+//!
+//! # The source
+//!
+//! `parse` reads a scenario, and `play` turns it into a recording. `evaluate` decides conditions, and collects the
+//! [`Evidence`] of those that fail. `judge` checks a recording against a puzzle's goals and allowed moves. `completion`
+//! and `script_of` serve the editor, and `advice` is the table of advice for wordings that the language lacks.
 
 #![cfg_attr(not(test), warn(unused_crate_dependencies))]
 #![allow(missing_docs, reason = "not a library: most names need no explanation")]

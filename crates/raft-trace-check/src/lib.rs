@@ -4,6 +4,10 @@
 //! [`History`] for each run. [`check()`] finds the violations in a history. The format is described in
 //! `docs/traces.md`.
 //!
+//! `reader` parses the lines, `builder` reconstructs the history and `check` checks the guarantees. `cause` finds what
+//! led to a violation, and `mistake` finds the first event that broke a rule of the paper's figure 2. `diagnosis`
+//! combines the two, and `describe` words the result for both the command line and the page.
+//!
 //! Other projects should depend on `raft-trace`, which re-exports the stable items. The hidden items are for
 //! our own crates and can change.
 

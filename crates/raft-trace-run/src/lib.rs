@@ -5,6 +5,9 @@
 //! election timeout and makes sure that the server is deterministic. `blame` and `stall` explain findings that break no
 //! guarantee.
 //!
+//! A server is anything that implements the trait in `server`: a separate process (`program`) or a Maelstrom node in a
+//! shim (`maelstrom`). `lab` tests course solutions with the same search.
+//!
 //! Other projects use this crate as `raft_trace::run`, whose documentation has an example.
 //!
 //! The cluster's membership never changes, and all clocks are exact.

@@ -1,4 +1,6 @@
 //! The commands of `raft-trace`. The two that read a trace file are here, and `run` and `lab` have their own modules.
+//!
+//! `flags` declares the command line. `search` drives a search and reports its finding, even after a signal.
 
 mod console;
 mod finding_files;

@@ -3,7 +3,15 @@
 //! The WebAssembly program compiles on one thread. Another builds the helpers (our native build tools) and writes the
 //! assets, such as texts and examples. `web/build.mjs` then makes the page from both.
 //!
+//! The steps write to `target/web/`:
+//!
+//! - `program` compiles `web`, then runs `playground-bindings` (wasm-bindgen as a library) and, for visitors, wasm-opt.
+//! - `assets` writes the texts, and runs `playground-assets` for the examples, colors, sizes and stills.
+//! - `bundle` compiles the two small programs, for encodings and experiments, and runs `web/build.mjs`. That script
+//!   bundles the scripts and styles, and adds hashes to their names and to `index.html`.
+//!
 //! The page can also be built with Trunk, which replaces only the step in `program`. Its hooks call the other steps.
+//! For `cargo xtask serve`, `web/serve.mjs` serves the result, watches the sources and reloads open tabs.
 
 pub(crate) mod assets;
 pub(crate) mod bundle;

@@ -2,6 +2,7 @@
 //!
 //! The lines are the author's (`narration`), or else tell the weightiest happenings (`selection`). This file gives each
 //! line its moments, so that no two beats overlap. How long they take on screen is up to the `Film`.
+//! The line that is on screen is the *subtitle*.
 
 mod decisions;
 mod folding;

@@ -1,4 +1,4 @@
-//! What there is to see in a stretch of a history, whether it is simulated or a trace.
+//! A *cue* is something to see in a simulation or a trace: a message in flight, a disk write or an event.
 
 use playground_model::{Actor, Layer, Layers, MessageKind, StoryKind};
 use playground_view::decisions::Decision;

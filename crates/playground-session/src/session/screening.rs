@@ -1,4 +1,4 @@
-//! The film of one passage, and the reader's place in it.
+//! A *screening* is the film of one passage, with the reader's place in it.
 //!
 //! The film is planned from the passage's start, wherever the cursor is, so a moment always has the same line. Several
 //! lines can share a moment, so the place is a real time in the film.

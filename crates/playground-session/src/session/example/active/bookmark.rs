@@ -1,4 +1,4 @@
-//! The way back into an example whose cluster the user has taken over.
+//! A *bookmark* is the line at which the reader took over an example's cluster, and to which they come back.
 
 use raft_sim::{Moment, Timeline};
 
