@@ -20,7 +20,8 @@ export { toGIF, toStrip };
  * @typedef {object} Subject
  * @property {"clip" | "strip" | "figure"} kind
  * @property {import("./embed-code.js").Figure} [figure]
- * @property {Awaited<ReturnType<typeof import("../element/sharing/clips.js").imageOf>>} [image] Missing if the figure can have
+ * @property {Awaited<ReturnType<typeof import("../element/sharing/clips.js").imageOf>>} [image] Missing if the figure
+ * can have
  *   no image.
  * @property {import("../element/web.js").Clip} clip The dialog frees it when it closes.
  * @property {string} lang

@@ -1,8 +1,8 @@
 //! Exports layout sizes as CSS custom properties, so that Rust and the style sheets use the same numbers.
 //!
-//! `web/element/host/height.css` adds up these heights, so that a live `<raft-playground>` is as tall as the SVG image that
-//! it replaces. `web/element/sharing/links.js` reads the heights for the `<iframe>` code that users copy. The *ring* is the
-//! drawing of the servers. All lengths are in pixels.
+//! `web/element/host/height.css` adds up these heights, so that a live `<raft-playground>` is as tall as the SVG image
+//! that it replaces. `web/element/sharing/links.js` reads the heights for the `<iframe>` code that users copy. The
+//! *ring* is the drawing of the servers. All lengths are in pixels.
 
 use playground_session::layout::SERVERS_MAX;
 use playground_session::picture::poster::{

@@ -1,5 +1,5 @@
-//! The functions of `encoding.wasm`, which `web/element/opening/encoding.js` calls. They take and return only numbers, so the
-//! program needs no generated bindings.
+//! The functions of `encoding.wasm`, which `web/element/opening/encoding.js` calls. They take and return only numbers,
+//! so the program needs no generated bindings.
 
 // An exported name counts as unsafe, because it could clash with another one.
 #![allow(unsafe_code)]

@@ -1,5 +1,5 @@
-//! The *staging* is what a film adds to one scene: the causes that take no time in the cluster, and the comparisons that
-//! servers make. None of it is part of the cluster's state.
+//! The *staging* is what a film adds to one scene: the causes that take no time in the cluster, and the comparisons
+//! that servers make. None of it is part of the cluster's state.
 
 use std::rc::Rc;
 

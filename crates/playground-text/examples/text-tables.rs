@@ -19,7 +19,8 @@ fn main() -> std::io::Result<()> {
     fs::write(folder.join("catalog.tsv"), catalog())
 }
 
-/// The browser tests look texts up in this catalog (`e2e/support/texts.mjs`). Each line has a language, a key and a template.
+/// The browser tests look texts up in this catalog (`e2e/support/texts.mjs`). Each line has a language, a key and a
+/// template.
 fn catalog() -> String {
     let lines = |lang: Lang| {
         all(lang).map(move |(topic, name, template)| format!("{}\t{topic}.{name}\t{template}\n", lang.file_tag()))

@@ -207,7 +207,7 @@ fn go_lints() -> TaskResult {
         command.args(words.split(' '));
         command
     };
-    let unformatted = process::read(&mut in_module("gofmt", "-l . ../../raft-trace/tests/labs"))?;
+    let unformatted = process::read(&mut in_module("gofmt", "-l . ../../../../raft-trace/tests/labs"))?;
     let problem = |file| format!("crates/raft-trace-run/src/lab/go/{file} is not formatted: run `gofmt -w` on it");
     fail_if_any(&unformatted.lines().map(problem).collect::<Vec<_>>())?;
     process::run(&mut in_module("go", "vet ./builder ./host ./mit ./sim ./standins/..."))

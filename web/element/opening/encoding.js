@@ -1,5 +1,5 @@
-// Guesses the encoding of a file that is not Unicode. The detector, `crates/playground-encoding`, is loaded for the first
-// such file.
+// Guesses the encoding of a file that is not Unicode. The detector, `crates/playground-encoding`, is loaded for the
+// first such file.
 
 import { fetchWasm } from "../loading/loader.js";
 

@@ -128,8 +128,8 @@ const showsFailureTable = (element) => Boolean(element.shadowRoot?.querySelector
 const escapeAmpersands = (text) => text.replaceAll("&", "&amp;");
 
 /**
- * The height of a copied iframe in pixels. `crates/playground-assets/src/sizes.rs` derives it from the layout's own sizes,
- * and declares it in the element's style sheet.
+ * The height of a copied iframe in pixels. `crates/playground-assets/src/sizes.rs` derives it from the layout's own
+ * sizes, and declares it in the element's style sheet.
  * @param {Element} element
  * @param {"example" | "puzzle" | "failure-table"} layout
  */

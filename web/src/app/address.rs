@@ -3,8 +3,9 @@
 //! The seed and the options are in the query string, as in `?seed=7&nodes=3`. The fragment can hold an example, as in
 //! `#example=partition&step=2`, or an encoded recording. Both bring their own cluster, which overrides the query.
 //!
-//! The element's JavaScript (`web/element/full-page/choices.js`) does the writing. This module reports settings to it by name,
-//! where an empty value removes the setting, and remembers what it has reported so that it only reports changes.
+//! The element's JavaScript (`web/element/full-page/choices.js`) does the writing. This module reports settings to it
+//! by name, where an empty value removes the setting, and remembers what it has reported so that it only reports
+//! changes.
 
 use std::cell::Cell;
 

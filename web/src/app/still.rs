@@ -1,7 +1,8 @@
 //! The current moment as an SVG image, and the history as a clip or as a figure's script.
 //!
-//! The drawing is done in `playground_session`. This module translates the page's appearance into its inputs: a [`Look`]
-//! for a [`Clip`], which is a copy of the history that can draw any moment, or a [`Still`] for the current scene alone.
+//! The drawing is done in `playground_session`. This module translates the page's appearance into its inputs: a
+//! [`Look`] for a [`Clip`], which is a copy of the history that can draw any moment, or a [`Still`] for the current
+//! scene alone.
 //!
 //! The parts and layers come from the element's attributes, or else from the open example's *presentation*.
 

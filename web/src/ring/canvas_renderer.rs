@@ -1,4 +1,5 @@
-//! Encodes the ring's canvas as numbers, which `element/canvas/canvas-renderer.js` draws on the main thread or in a worker.
+//! Encodes the ring's canvas as numbers, which `element/canvas/canvas-renderer.js` draws on the main thread or in a
+//! worker.
 //!
 //! The renderer gets its canvas first and its style next. After that, it gets each *sprite* (a small picture that it
 //! draws once and then copies) before the first [`DisplayList`] that uses it.

@@ -1,5 +1,5 @@
-//! Tells `element/host/translation.js` when Yew is about to change the document, so that the script can first repair what
-//! the browser's translator has done to Yew's nodes.
+//! Tells `element/host/translation.js` when Yew is about to change the document, so that the script can first repair
+//! what the browser's translator has done to Yew's nodes.
 
 use std::cell::OnceCell;
 

@@ -1,23 +1,23 @@
 //! Tests an unedited solution of MIT's 6.5840 or of TinyKV: `docs/course-labs.md`.
 //!
 //! `package` finds the solution, and [`Lab::prepare`] builds it. A `survey` then finds out what the solution implements
-//! and where it keeps its state, and the usual search plays the seeds. `solution` runs the solution with the Go module in
-//! `go/`, and `judge` judges each run.
+//! and where it keeps its state, and the usual search plays the seeds. `solution` runs the solution with the Go module
+//! in `go/`, and `judge` judges each run.
 //!
 //! # The Go module
 //!
-//! - `builder` copies the solution, drops the course's tester, and rewrites goroutines, channels, locks, clocks and files
-//!   into calls to `sim`. In the packages listed in `replacements.go`, it refuses every name that is neither replaced nor
-//!   known to be harmless.
-//! - `sim` runs goroutines one at a time, in a seeded order, on a virtual clock. What it cannot simulate ends the command
-//!   with exit code 2 (`solution/limit.rs`), never with a finding.
+//! - `builder` copies the solution, drops the course's tester, and rewrites goroutines, channels, locks, clocks and
+//!   files into calls to `sim`. In the packages listed in `replacements.go`, it refuses every name that is neither
+//!   replaced nor known to be harmless.
+//! - `sim` runs goroutines one at a time, in a seeded order, on a virtual clock. What it cannot simulate ends the
+//!   command with exit code 2 (`solution/limit.rs`), never with a finding.
 //! - `host` holds all servers of one run, takes commands from `solution/protocol.rs` and checks what the servers apply.
 //! - `mit` and `tinykv` play the part of each course's tester. `mit` also guesses the solution's fields.
 //! - `standins` replace the course's packages. `builder/additions.go` keeps what a student has added to them.
 //!
-//! The builder also puts a *probe* after each statement that can change a field (`builder/probes.go`). Probes do nothing
-//! during a search. For the report, the shrunk failure is played once more, and `host/journal.go` records which line
-//! changes which field.
+//! The builder also puts a *probe* after each statement that can change a field (`builder/probes.go`). Probes do
+//! nothing during a search. For the report, the shrunk failure is played once more, and `host/journal.go` records which
+//! line changes which field.
 
 mod introduction;
 pub(crate) mod judge;
