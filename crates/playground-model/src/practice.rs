@@ -42,7 +42,7 @@ impl Practice {
     }
 }
 
-/// The buttons below the ring that a puzzle can forbid.
+/// The buttons below the ring. A puzzle can forbid each of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RowButton {
     Write,

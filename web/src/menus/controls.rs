@@ -2,7 +2,7 @@
 //! button.
 //!
 //! To add one, declare it here and list it in [`ALL`]. If it has a [`Button`], it also appears in the row below the
-//! ring. Its texts are in the `playground-text` crate.
+//! ring, and needs a [`RowButton`], by which puzzles forbid it. Its texts are in the `playground-text` crate.
 
 use std::rc::Rc;
 

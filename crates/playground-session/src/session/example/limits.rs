@@ -81,18 +81,18 @@ impl<'a> Limits<'a> {
         }
     }
 
-    /// The forbidden buttons below the ring, with the reasons. Each is judged by a sample of its commands.
+    /// The forbidden buttons below the ring, with the reasons.
     fn forbidden_buttons(&self) -> Vec<(RowButton, Text)> {
-        let requests = Requests::new(self.timeline);
-        let samples = [
-            (RowButton::Write, requests.write_next()),
-            (RowButton::Read, requests.read_next()),
-            (RowButton::Partition, Command::Partition { groups: Vec::new() }),
-            (RowButton::Heal, Command::HealAll),
-        ];
-        samples
+        // Each button is judged by a sample of the commands that it sends.
+        let sample = |button| match button {
+            RowButton::Write => Requests::new(self.timeline).write_next(),
+            RowButton::Read => Requests::new(self.timeline).read_next(),
+            RowButton::Partition => Command::Partition { groups: Vec::new() },
+            RowButton::Heal => Command::HealAll,
+        };
+        [RowButton::Write, RowButton::Read, RowButton::Partition, RowButton::Heal]
             .into_iter()
-            .filter_map(|(button, command)| Some((button, self.why_not(&[command])?)))
+            .filter_map(|button| Some((button, self.why_not(&[sample(button)])?)))
             .collect()
     }
 
