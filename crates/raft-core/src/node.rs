@@ -12,12 +12,13 @@
 //!
 //! - Elections: `election` is the candidate's side, `voting` is the voter's side, and `timers` has the election timer.
 //! - The log: `replication` is the leader's side, `replicator` builds its messages, and `follower` is the follower's
-//!   side. `persistence` issues writes.
+//!   side. `persistence` issues writes, and applies what is committed.
 //! - Snapshots: `compaction` takes them, `snapshot_sender` is the leader's side, and `snapshots` is the follower's.
 //! - Further features: `check_quorum`, `reads`, `membership`, `transfer` and `new_settings`.
 //! - Beyond the paper: `absent_followers`, `backpressure`, `window` and `lost_entries`, with their state in `tracking`,
 //!   and `initial_members`, `removal`, `removed_learners` and `reserve`.
 //! - `tick` dispatches expired timers, `invariants` has the assertions, and `status` has the public getters.
+//!   `missing_rules` finds out whether a switched-off rule has changed a step.
 
 mod absent_followers;
 mod backpressure;
@@ -211,7 +212,7 @@ impl<C: Command> Node<C> {
                 round,
             } => self.handle_append_rejected(now, from, previous_index, hint, round, effects),
 
-            // InstallSnapshot RPC (figure 13).
+            // InstallSnapshot RPC (figure 13). Beyond the paper, the same message can report only the members.
             Body::InstallSnapshot(report) if report.is_configuration_report() => {
                 self.handle_configuration_report(now, from, term, &report, effects);
             }

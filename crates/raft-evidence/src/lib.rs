@@ -1,6 +1,11 @@
 //! Searches for mistakes in the core and the simulator, and measures their speed.
 //!
 //! `cargo xtask` runs it natively, in release mode. No other crate depends on it.
+//!
+//! [`campaign`] plays random faults, [`verify`] is the model checker, [`rules`] searches with one rule off, and
+//! [`figure16`] and [`mod@bench`] measure. The folder `peer` is a separate workspace that needs other Raft libraries:
+//! it compares the core's speed with the `raft` crate, and its `libraries` tests the trace checker on `raft` and
+//! `openraft`.
 
 #![forbid(unsafe_code)]
 // This is a command line program, not a library for others.

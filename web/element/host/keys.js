@@ -1,6 +1,6 @@
 // Keeps the keys that the browser handles for our controls away from the host page's shortcuts. The page can't tell
-// that the reader is typing, because it sees the element as the target of every key. `keyboard.rs` stops the
-// playground's own shortcuts.
+// that the reader is typing, because it sees the element as the target of every key. `src/app/keyboard.rs` decides
+// which keys are the playground's own shortcuts, and stops those.
 
 const TAKES_ALL_KEYS = "input, textarea, select, [contenteditable], dialog, :popover-open";
 const PRESS = /^(Enter| )$/;

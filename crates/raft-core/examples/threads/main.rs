@@ -5,9 +5,10 @@
 //! its counter to n: a lower value means that an acknowledged write was lost, a higher one that a write was applied
 //! twice.
 //!
-//! Copy `server`, `disk` and `codec`, with the types in `protocol`: they do what the crate's documentation asks of a
-//! host, in its order. `machine`, `network` and `power` simulate the hardware. The example has no network between
-//! processes, and does not tell an interrupted last write from a damaged disk.
+//! Copy `server`, `disk`, `codec` and `protocol`: they do what the crate's documentation asks of a host, in its order.
+//! Replace `counters` with your state machine and `network` with your transport. `machine` and `power` simulate power
+//! cuts, so remove the disk's uses of `Power`. The example has no network between processes, and does not tell an
+//! interrupted last write from a damaged disk.
 
 mod client;
 mod codec;
