@@ -21,8 +21,7 @@ export { toGIF, toStrip };
  * @property {"clip" | "strip" | "figure"} kind
  * @property {import("./embed-code.js").Figure} [figure]
  * @property {Awaited<ReturnType<typeof import("../element/sharing/clips.js").imageOf>>} [image] Missing if the figure
- * can have
- *   no image.
+ *   can have no image.
  * @property {import("../element/web.js").Clip} clip The dialog frees it when it closes.
  * @property {string} lang
  * @property {(fragment: string) => string} linkTo
