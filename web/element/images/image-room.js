@@ -34,11 +34,13 @@ export function heightLimitOf(image) {
  * are never painted.
  * @template T
  * @param {HTMLImageElement} image
+ * @param {HTMLImageElement} copy A clone that has loaded. In Firefox, a new clone has no size yet.
  * @param {(copy: HTMLImageElement) => T} measure
  */
-export function withLoneCopy(image, measure) {
+export function withLoneCopy(image, copy, measure) {
   const parent = /** @type {Element} */ (image.parentElement);
-  const copy = /** @type {HTMLImageElement} */ (image.cloneNode());
+  copy.className = image.className;
+  copy.style.cssText = image.style.cssText;
   const parentCopy = /** @type {Element} */ (parent.cloneNode());
   parentCopy.append(copy);
   parent.before(parentCopy);

@@ -80,12 +80,13 @@ export class LiveImage {
     this.#size = size;
     this.#isStrip = source.step === "strip";
     this.#fillBox(source);
-    await waitUntilLoaded(this.#copy);
+    const clone = Object.assign(/** @type {HTMLImageElement} */ (this.image.cloneNode()), { loading: "eager" });
+    await Promise.all([this.#copy, clone].map(waitUntilLoaded));
     // The reader may have closed the tab or the section that has the image.
     await waitUntilShown(this.image);
     if (this.#isRemoved) return;
 
-    keepingPosition(this.image, () => this.#place());
+    keepingPosition(this.image, () => this.#place(clone));
     await this.#waitUntilOpen();
     if (this.#isStrip && this.#fitsStrip) this.#offerSteps();
     else if (this.#isStrip) this.#copy.remove();
@@ -125,8 +126,11 @@ export class LiveImage {
     box.append(element);
   }
 
-  /** Puts the box in the image's place, and returns it. */
-  #place() {
+  /**
+   * Puts the box in the image's place, and returns it.
+   * @param {HTMLImageElement} clone The image's clone, for `withLoneCopy`.
+   */
+  #place(clone) {
     const { image } = this;
     const box = this.#box;
     const wasAlone = image === this.holder && image.matches(":only-child") && image.parentElement !== document.body;
@@ -136,7 +140,7 @@ export class LiveImage {
     });
     this.#isPlaced = true;
     if (this.#limit.pixels < Infinity || box.style.flex) {
-      this.#takeRoomAgain = this.#chooseMeasurement(wasAlone);
+      this.#takeRoomAgain = this.#chooseMeasurement(wasAlone, clone);
       addEventListener("resize", this.#requestFit);
       if (box.parentElement) this.#resizeObserver.observe(box.parentElement);
     }
@@ -147,8 +151,9 @@ export class LiveImage {
   /**
    * Finds a way to measure the image that gives the same limit as before the box was added.
    * @param {boolean} wasAlone Whether a rule such as `img:only-child` can have applied, which it no longer does.
+   * @param {HTMLImageElement} clone
    */
-  #chooseMeasurement(wasAlone) {
+  #chooseMeasurement(wasAlone, clone) {
     const { image } = this;
     const { classList } = this.#box;
     const hasSameLimit = (/** @type {HTMLImageElement} */ one) => heightLimitOf(one).pixels === this.#limit.pixels;
@@ -161,8 +166,8 @@ export class LiveImage {
         this.#takeRoom(image, () => classList.remove("raft-measuring"));
       };
     }
-    if (!wasAlone || !withLoneCopy(image, hasSameLimit)) return undefined;
-    return () => withLoneCopy(image, (copy) => this.#takeRoom(copy));
+    if (!wasAlone || !withLoneCopy(image, clone, hasSameLimit)) return undefined;
+    return () => withLoneCopy(image, clone, (copy) => this.#takeRoom(copy));
   }
 
   /**
