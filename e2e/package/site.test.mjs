@@ -89,6 +89,7 @@ for (const [name, launch] of Object.entries({
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: t("share.share") }).click();
     await page.getByRole("button", { name: t("share.element") }).click();
+    await page.getByRole("radio", { name: t("clip.as_html") }).check();
     await page.getByRole("radio", { name: t("clip.sequence"), exact: true }).check();
     assert.match(await page.getByLabel(t("clip.code")).inputValue(), /^<iframe [^>]*show=sequence/);
 
