@@ -5,8 +5,9 @@ use raft_core::Rule;
 
 pub type Heading = fn() -> Text;
 
-/// The rules by topic, in the order of the panel.
-pub const RULES: [(Heading, &[Rule]); 7] = [
+/// The rules by topic, in the order of the panel. The first is the one that the partition in Start here has relied on.
+pub const RULES: [(Heading, &[Rule]); 8] = [
+    (rules::begin_here, &[Rule::Majority]),
     (
         rules::votes,
         &[
@@ -14,7 +15,6 @@ pub const RULES: [(Heading, &[Rule]); 7] = [
             Rule::RecordOwnVote,
             Rule::MatchVoteTerm,
             Rule::DistinctVotes,
-            Rule::Majority,
             Rule::LogUpToDate,
             Rule::CompareTermFirst,
         ],

@@ -51,10 +51,11 @@ crate::texts! {
     vote_missing(voter) = "{voter:name}: no reply, nothing in flight", "{voter:name}：无响应，没有在途消息";
 
     // A server's tooltip.
-    shape(server, role: crate::Text, term) = "{server:name}, {role}, term {term}. The outer circle is its timer. Click to crash it",
-        "{server:name}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机";
-    plain_shape(server) = "Click to crash {server:name}", "点击：让 {server:name} 宕机";
-    crashed_shape(server) = "{server:name} has crashed. Click to restart it", "{server:name} 已宕机。点击：重启它";
+    shape(server, role: crate::Text, term) = "{server:name}, {role}, term {term}. The outer circle is its timer. Click to crash it, or right-click for its menu",
+        "{server:name}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机；右键：打开菜单";
+    plain_shape(server) = "Click to crash {server:name}, or right-click for its menu", "点击：让 {server:name} 宕机；右键：打开菜单";
+    crashed_shape(server) = "{server:name} has crashed. Click to restart it, or right-click for its menu",
+        "{server:name} 已宕机。点击：重启它；右键：打开菜单";
 
     // For screen readers.
     log_facts(entries, committed) = "{entries} {entries|entry|entries}, {committed} committed", "{entries} 个条目，{committed} 个已提交";

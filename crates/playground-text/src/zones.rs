@@ -7,7 +7,8 @@ crate::texts! {
     none = "none", "无";
     zone(name: &str) = "Zone {name}", "机房 {name}";
     layout = "Servers per zone", "各机房的节点数";
-    layout_hint = "One site: 5. With names and learners (L): east:3 + west:1/1L", "单机房写 5；可带名称和 Learner（L）：北京:3 + 上海:1/1L";
+    layout_hint = "Type 5 for one site, or east:3 + west:1/1L (L is a learner)",
+        "例如：单机房写 5；带名称和 Learner（L）写 北京:3 + 上海:1/1L";
     round_trips = "Round trips (ms)", "往返时间（ms）";
     election_timeout = "Election timeout (ms)", "选举超时（ms）";
 
