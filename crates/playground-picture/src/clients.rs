@@ -105,6 +105,10 @@ impl Picture {
         // The second line is for the last answer, so a newer request is mentioned in the first.
         let status_shows_reply = client.shown_answer().is_some() || client.refused_by.is_some();
         let names = match (&client.call, missed_write) {
+            _ if client.queued > 0 && client.is_own => vec![
+                words::client_queue(client.id, client.queued),
+                words::client_queue_in_short(client.id, client.queued),
+            ],
             (None, Some(write)) => vec![
                 words::client_overlapped(client.id, write),
                 words::client_concurrent(client.id),
