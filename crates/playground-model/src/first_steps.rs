@@ -32,6 +32,8 @@ pub enum Prompt {
     },
     /// The lesson is finished, and the reader has gone back in time.
     Rewound,
+    /// The lesson is finished, and the cluster cannot go on without this instruction.
+    Stuck(Instruction),
     Finished {
         /// Whether the reader has just carried out the last instruction.
         sums_up: bool,

@@ -78,6 +78,7 @@ async function takeFirstSteps(visitor, stop) {
   await stop("the summary");
 
   await guide.getByRole("button", { name: t("rules.break_a_rule") }).click();
+  await expect(visitor.host.getByRole("group", { name: t("rules.begin_here") })).toBeInViewport();
   await expect(visitor.host.locator("#rules .what-breaks").first()).toBeInViewport();
   await visitor.page.keyboard.press("Escape");
 
@@ -87,7 +88,11 @@ async function takeFirstSteps(visitor, stop) {
   await stop("the past");
 
   await visitor.shape(thirdLeader).click();
+  await expect(guide).toContainText(t("first_steps.stuck_apart"));
   await expect(guide).toContainText(t("first_steps.branched", 2, 1));
+  await stop("a cluster without a majority");
+
+  await guide.getByRole("button", { name: t("first_steps.heal") }).click();
   await expect(guide.locator(".ways-on")).toBeVisible();
   await stop("all first steps done");
 }

@@ -6,7 +6,7 @@ use playground_session::model::exercise::Hint;
 use playground_session::model::first_steps::{Awaited, INSTRUCTIONS, Instruction, Prompt, Told};
 use playground_session::model::{Layers, Lines, Scene};
 use playground_session::session::Action;
-use playground_session::view::{Headline, headline};
+use playground_session::view::{Headline, headline, narration};
 use playground_text::{Text, examples, first_steps as words, rules, story};
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::ui::{Intent, Ui, dom, popover};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
-    /// What the cluster is doing at the moment.
+    /// What the cluster is doing at the moment, or free play's line once the visitor has acted.
     headline: Headline,
     told: Option<Told>,
     lines: Option<Lines>,
@@ -28,7 +28,10 @@ pub(crate) struct Props {
 impl Props {
     pub(crate) fn new(scene: &Scene, ui: Ui) -> Props {
         Props {
-            headline: headline(scene, Layers::DEFAULT),
+            headline: match scene.first_steps {
+                Prompt::Invitation => headline(scene, Layers::DEFAULT),
+                _ => narration(scene, Layers::DEFAULT),
+            },
             told: scene.told.clone(),
             lines: scene.told.as_ref().and(scene.lines.clone()),
             prompt: scene.first_steps.clone(),
@@ -54,8 +57,9 @@ pub(crate) fn view(props: &Props) -> Html {
         _ if props.is_film_under_way() => hurry_button(props).view(ui),
         Prompt::Invitation => invitation(first_invitation(props)),
         Prompt::Rewound => invitation(props.leader.map_or_else(words::try_something_else, words::try_crashing)),
-        Prompt::Instruction { number, instruction } => instruction_button(*number, instruction, props).view(ui),
+        Prompt::Instruction { number, instruction } => instruction_button(Some(*number), instruction, props).view(ui),
         Prompt::Suspended => Button::plain(words::resume(), Action::ResumeFirstSteps).view(ui),
+        Prompt::Stuck(repair) => instruction_button(None, repair, props).view(ui),
         Prompt::Finished { can_rewind, .. } => ways_on(*can_rewind, ui),
     };
     let is_over = !props.is_film_under_way() && matches!(props.prompt, Prompt::Finished { .. });
@@ -178,6 +182,7 @@ struct Button {
     label: Text,
     /// `None` if there is only something to wait for.
     action: Option<Action>,
+    is_primary: bool,
     number: Option<u64>,
 }
 
@@ -186,6 +191,7 @@ impl Button {
         Button {
             label,
             action: Some(action),
+            is_primary: false,
             number: None,
         }
     }
@@ -195,7 +201,7 @@ impl Button {
         html! {
             <div class="instruction">
                 <button
-                    class={self.number.map(|_| "primary")}
+                    class={self.is_primary.then_some("primary")}
                     aria-disabled={self.action.is_none().then_some("true")}
                     onclick={self.action.map(|action| ui.click(action))}
                 >
@@ -217,12 +223,13 @@ fn hurry_button(props: &Props) -> Button {
     Button::plain(examples::next(), action)
 }
 
-fn instruction_button(number: u64, instruction: &Instruction, props: &Props) -> Button {
+fn instruction_button(number: Option<u64>, instruction: &Instruction, props: &Props) -> Button {
     let is_wait = props.is_playing && matches!(instruction, Instruction::Wait(_) | Instruction::Retry(_));
     Button {
         label: label(instruction, props.is_playing),
         action: (!is_wait).then_some(Action::TakeFirstStep),
-        number: Some(number),
+        is_primary: true,
+        number,
     }
 }
 
@@ -262,7 +269,7 @@ pub(crate) fn hint(scene: &Scene) -> Option<Hint> {
     match &scene.first_steps {
         // A new visitor has to start playback, or no leader is ever elected.
         Prompt::Invitation if newest_leader.is_none() && !scene.playing => Some(Hint::Play),
-        Prompt::Instruction { instruction, .. } => instruction.hint(newest_leader),
+        Prompt::Instruction { instruction, .. } | Prompt::Stuck(instruction) => instruction.hint(newest_leader),
         _ => None,
     }
 }

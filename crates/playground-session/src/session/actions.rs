@@ -42,7 +42,7 @@ impl Session {
             self.end_empty_experiment();
         }
         if let Some(before) = before {
-            self.guide_after(before);
+            self.guide_after(&before);
         }
         let is_in_film = self
             .paced_screening()

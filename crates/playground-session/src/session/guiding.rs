@@ -75,19 +75,23 @@ impl Session {
             Some(episode) if !is_over => Some(episode.goal.clone()),
             _ => None,
         };
-        Some(Before::new(open_goal, self.timeline()))
+        Some(
+            self.bench
+                .first_steps
+                .before(open_goal, self.has_rewound(), self.timeline()),
+        )
     }
 
-    /// Plans the episode for the action's commands. One that they have interrupted goes on toward the same goal.
-    pub(super) fn guide_after(&mut self, before: Before) {
+    /// Plans the episode for the action's commands, if the lesson has asked for them. An earlier episode has ended with
+    /// its history.
+    pub(super) fn guide_after(&mut self, before: &Before) {
         let Some(commands) = self.bench.undo_stack.just_recorded() else {
             return;
         };
         let timeline = self.bench.playhead.timeline();
         let recorded = &timeline.recording().commands;
         let (from, _) = recorded[recorded.len() - commands.len()];
-        let goal = self.bench.first_steps.goal_of(commands, &before, timeline);
-        if let Some(goal) = goal.or(before.open_goal) {
+        if let Some(goal) = self.bench.first_steps.note_action(commands, before, timeline) {
             self.begin_episode(Episode::new(goal, from, timeline));
         }
     }
@@ -148,7 +152,7 @@ impl Session {
         self.bench.first_steps.prompt(has_acted, timeline)
     }
 
-    /// The instruction at the cursor, unless the lesson is suspended or finished.
+    /// The instruction at the cursor, unless the lesson is suspended.
     pub(super) fn instruction(&mut self) -> Option<Instruction> {
         if self.is_lesson_suspended() {
             return None;

@@ -116,8 +116,8 @@ fn write_goal(goal: &Goal) -> Option<String> {
             format!("repair {old} {} {label}", write_optional(*stuck))
         }
         Goal::Retry(label) => format!("retry {label}"),
-        // Its conclusion names the other branch, which a reload does not keep.
-        Goal::Branch { .. } => return None,
+        // Its note names the other branch, which a reload does not keep.
+        Goal::Outcome { .. } => return None,
     })
 }
 

@@ -91,15 +91,48 @@ fn after_the_summary_a_change_to_the_past_has_another_outcome() {
     assert_eq!(session.holds("two servers lead"), Ok(true));
 
     let server = session.scene().leader.unwrap();
-    check(session, Action::Crash { server }, "this is branch 2");
-    assert!(session.scene().situation.shortage.is_some());
+    check(session, Action::Crash { server }, "No side has a majority");
+    assert_eq!(session.scene().told.as_ref().unwrap().note, Some(words::branched(2, 1)));
+    assert_eq!(session.scene().first_steps, Prompt::Stuck(Instruction::Heal));
+
+    session.update(BUTTON);
+    watch(session, |scene, _| scene.situation.sound_leader().is_some());
+    assert_eq!(session.holds("the leader logged z=3"), Ok(true));
     assert_eq!(
         session.scene().first_steps,
         Prompt::Finished {
             sums_up: false,
-            can_rewind: false
+            can_rewind: true
         }
     );
+}
+
+#[test]
+#[ignore = "slow"]
+fn any_first_action_after_the_rewind_has_a_conclusion() {
+    let toggles = (1..=5).map(|server| Action::Toggle { server });
+    let writes = (1..=5).map(|server| Action::WriteNextTo { server });
+    let others = [
+        Action::Do(Command::HealAll),
+        Action::ToggleLink { a: 1, b: 2 },
+        Action::ToggleLink { a: 1, b: 3 },
+        Action::ToggleLink { a: 3, b: 4 },
+        Action::Do(Command::TimeOut { server: NodeId(2) }),
+        Action::Partition(Preset::EachAlone),
+        Action::ReadNext,
+    ];
+    for action in toggles.chain(writes).chain(others) {
+        let session = &mut visit(0);
+        follow(session, INSTRUCTIONS);
+        session.update(Action::RewindFirstSteps);
+        session.update(action.clone());
+        let viewing = watch_after(session, Action::Play);
+        println!("{action:?} {:.1} s {:#?}", viewing.seconds, viewing.texts());
+        println!("> {}", conclusion(session));
+        let scene = session.scene();
+        let is_stuck = matches!(scene.first_steps, Prompt::Stuck(_));
+        assert_eq!(is_stuck, scene.situation.shortage.is_some(), "{action:?}");
+    }
 }
 
 #[test]
@@ -294,16 +327,70 @@ fn the_ring_leads_to_the_same_conclusions() {
     assert!(conclusion(session).contains("z=3 was overwritten"));
 }
 
+/// Acts, and watches for a time in which no episode may be told.
+#[track_caller]
+fn play_freely(session: &mut Session, action: Action, seconds: f64) -> Vec<String> {
+    session.update(action);
+    session.update(Action::Play);
+    let viewing = watch(session, |scene, watched| scene.told.is_some() || watched > seconds);
+    assert!(session.is_playing() && session.scene().told.is_none());
+    viewing.texts()
+}
+
 #[test]
-fn another_click_acts_at_once_and_the_step_goes_on() {
+fn a_click_that_was_not_asked_for_ends_the_episode_and_keeps_the_progress() {
     let session = &mut visit(0);
     session.update(BUTTON);
-    assert_eq!(session.scene().situation.down, [1]);
-    watch(session, |_, seconds| seconds > 0.3);
-    session.update(Action::Toggle { server: 4 });
-    assert_eq!(session.scene().situation.down, [1, 4]);
-    check(session, Action::Play, "survived S1’s crash");
-    assert_eq!(session.scene().branches, 0);
+    watch(session, |_, seconds| seconds > 3.0);
+    let texts = play_freely(session, Action::Toggle { server: 4 }, 15.0);
+    assert_eq!(texts[0], "S4 crashes.");
+    assert!(
+        texts.iter().any(|text| text.contains("becomes the leader")),
+        "{texts:?}"
+    );
+    assert_eq!((counter(session), session.scene().branches), (2, 0));
+    check(session, BUTTON, "y=2 is committed even with S1 and S4 down");
+}
+
+#[test]
+fn after_a_repetition_no_episode_begins_until_the_cluster_has_settled() {
+    let session = &mut visit(0);
+    session.update(Action::WriteNext);
+    assert!(session.scene().told.is_some());
+    play_freely(session, Action::WriteNext, 0.1);
+    play_freely(session, Action::WriteNext, 0.1);
+    play_freely(session, Action::Toggle { server: 1 }, 30.0);
+    check(session, Action::Partition(Preset::LeaderAlone), "two leaders");
+}
+
+#[test]
+fn each_leader_of_a_partition_is_asked_for_one_write() {
+    let session = &mut visit(0);
+    follow(session, 3);
+    let [new, old] = session.scene().leaders[..] else {
+        panic!("two leaders")
+    };
+    session.update(Action::WriteNextTo { server: old });
+    session.update(Action::Play);
+    watch(session, |_, seconds| seconds > 1.0);
+    check(
+        session,
+        Action::WriteNextTo { server: new },
+        "Only a majority can commit",
+    );
+
+    session.update(Action::Undo);
+    play_freely(session, Action::WriteNextTo { server: old }, 1.0);
+}
+
+#[test]
+fn an_instruction_can_be_carried_out_in_several_quick_clicks() {
+    let session = &mut visit(0);
+    follow(session, 2);
+    let leader = session.scene().leader.unwrap();
+    play_freely(session, Action::Toggle { server: 1 }, 0.5);
+    play_freely(session, Action::ToggleLink { a: leader, b: 1 }, 0.5);
+    check(session, Action::Isolate { server: leader }, "two leaders");
 }
 
 #[test]
@@ -390,13 +477,12 @@ fn page_up_stays_in_the_present_where_lines_cannot_be_stepped() {
 }
 
 #[test]
-fn a_server_that_crashes_after_the_commit_was_not_down_for_it() {
+fn a_click_while_reading_a_line_again_ends_the_episode() {
     let session = &mut visit(0);
     check(session, Action::WriteNext, "y=2 is committed, because");
     session.update(Action::Backward);
-    session.update(Action::Toggle { server: 3 });
-    watch_after(session, Action::Play);
-    assert!(conclusion(session).contains("y=2 is committed, because"));
+    play_freely(session, Action::Toggle { server: 3 }, 3.0);
+    assert_eq!(counter(session), 2);
 }
 
 /// Reloads as the page does, and checks that the guide shows the same.
@@ -434,7 +520,7 @@ fn a_reload_keeps_the_line_the_conclusion_and_the_instruction() {
         session.update(Action::RewindFirstSteps);
         reload(session);
         let server = session.scene().leader.unwrap();
-        check(session, Action::Crash { server }, "this is branch 2");
+        check(session, Action::Crash { server }, "No side has a majority");
     }
 }
 

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use playground_model::situation::{Fate, Situation, Write};
+use playground_model::situation::{Fate, Shortage, Situation, Write};
 use playground_text::{Text, first_steps as words, headline, story};
 use playground_view::situation::situation_at;
 use raft_core::{Index, NodeId, Term};
@@ -13,13 +13,15 @@ use raft_sim::{Command, MilestoneKind, Moment, Timeline};
 
 use super::facts::{
     are_logs_repaired, are_writes_answered, awaits_opening_write, committed_in, has_both_fates, has_established_leader,
-    is_commit_known, lesson_situation, stuck_write,
+    have_writes_landed, is_commit_known, lesson_situation, stuck_write,
 };
 use crate::session::opening;
 
 /// How far to search for an episode's end: in the longest election timeouts, and in simulation steps.
 const TIMEOUTS_MAX: u64 = 6;
 const STEPS_MAX: u64 = 2_000;
+/// After a change to the past, a cluster that does not settle is watched for this many of those timeouts.
+const OUTCOME_TIMEOUTS: u64 = 2;
 /// How many moments to try for the pause before Heal. In a quiet cluster, they cover a heartbeat interval.
 const PAUSES_MAX: usize = 30;
 
@@ -32,7 +34,7 @@ pub(crate) struct Episode {
     pub(crate) acted: Moment,
     pub(crate) to: Moment,
     pub(crate) conclusion: Text,
-    /// Explains the second copy of the opening's write, if its retry has left one.
+    /// Explains the second copy of the opening's write, if its retry has left one, or else a new branch.
     pub(crate) closing_note: Option<Text>,
     /// Whether the history has at most one election before the episode, and another within it.
     pub(crate) has_second_election: bool,
@@ -56,8 +58,13 @@ pub(crate) enum Goal {
     },
     /// A write that was lost is answered after all.
     Retry(Rc<str>),
-    /// The cluster has settled after a change to the past, which has left this branch.
-    Branch { left: u64 },
+    /// After a change to the past, the cluster has settled or has been seen to be stuck.
+    Outcome {
+        /// The goal that the same action would have had during the lesson.
+        expected: Option<Box<Goal>>,
+        /// The branch that the change has left.
+        left: Option<u64>,
+    },
 }
 
 impl Episode {
@@ -65,9 +72,8 @@ impl Episode {
     pub(crate) fn new(goal: Goal, from: Moment, timeline: &Timeline) -> Option<Episode> {
         let mut copy = timeline.fork();
         let world = timeline.world();
-        let deadline = world
-            .now()
-            .after_us(TIMEOUTS_MAX * world.settings().election_timeout_us_max);
+        let timeout_us = world.settings().election_timeout_us_max;
+        let deadline = world.now().after_us(TIMEOUTS_MAX * timeout_us);
         // The opening's write must be over before the next instruction, or it would turn up there.
         let finishes_opening =
             opening::is_under_way(timeline) || awaits_opening_write(&lesson_situation(timeline), timeline);
@@ -79,16 +85,21 @@ impl Episode {
             let situation = lesson_situation(&copy);
             let is_early =
                 finishes_opening && (awaits_opening_write(&situation, &copy) || !is_commit_known(&situation, &copy));
-            if !is_early && let Some(conclusion) = goal.conclusion(&situation, &copy) {
+            let has_waited = copy.world().now() >= world.now().after_us(OUTCOME_TIMEOUTS * timeout_us);
+            let conclusion = match goal.conclusion(&situation, &copy) {
+                None if has_waited && matches!(goal, Goal::Outcome { .. }) => conclude_outcome(&situation, &copy),
+                conclusion => conclusion,
+            };
+            if !is_early && let Some(conclusion) = conclusion {
                 let pause = match goal {
                     Goal::Split => pause_before_heal(&situation, &copy),
                     _ => None,
                 };
                 return Some(Episode {
-                    closing_note: if finishes_opening {
-                        explain_second_copy(&copy)
-                    } else {
-                        None
+                    closing_note: match goal {
+                        Goal::Outcome { left, .. } => left.map(|left| words::branched(timeline.branch_number(), left)),
+                        _ if finishes_opening => explain_second_copy(&copy),
+                        _ => None,
                     },
                     has_second_election: elections(timeline) <= 1 && elections(&copy) > 1,
                     goal,
@@ -155,13 +166,14 @@ impl Goal {
     /// What the reader has seen; `None` until the goal is met.
     fn conclusion(&self, situation: &Situation, timeline: &Timeline) -> Option<Text> {
         let is_answered = are_writes_answered(situation);
-        let is_established = has_established_leader(situation, timeline);
         match self {
-            &Goal::Branch { left } => {
-                let is_settled = is_established && is_answered || situation.shortage.is_some();
-                is_settled.then(|| words::branched(timeline.branch_number(), left))
-            }
-            _ if !is_established => None,
+            _ if !has_established_leader(situation, timeline) => None,
+            Goal::Outcome {
+                expected: Some(expected),
+                ..
+            } => expected.conclusion(situation, timeline),
+            Goal::Outcome { .. } if is_answered => conclude_outcome(situation, timeline),
+            Goal::Outcome { .. } => None,
             &Goal::Election { crashed } => {
                 let new = situation.sound_leader()?.server;
                 (new != crashed).then(|| words::replaced(crashed, new))
@@ -193,6 +205,18 @@ impl Goal {
     }
 }
 
+/// Whether the cluster can go on, and what to do if it cannot.
+fn conclude_outcome(situation: &Situation, timeline: &Timeline) -> Option<Text> {
+    match (situation.shortage, situation.sound_leader()) {
+        (Some(Shortage::Disconnected), _) => Some(words::stuck_apart()),
+        (Some(Shortage::AllDown | Shortage::TooFewRunning), _) => Some(words::stuck_down()),
+        (None, Some(leader)) if has_established_leader(situation, timeline) => {
+            Some(words::goes_on(leader.server, leader.reached, leader.voters))
+        }
+        (None, _) => None,
+    }
+}
+
 fn conclude_commit(situation: &Situation, timeline: &Timeline) -> Option<Text> {
     let write = situation.writes.last()?;
     // A server that has crashed with its copy may have been part of the majority.
@@ -219,11 +243,7 @@ fn conclude_commit(situation: &Situation, timeline: &Timeline) -> Option<Text> {
 
 fn conclude_split(situation: &Situation) -> Option<Text> {
     let (old, new) = (situation.cut_off_leader()?, situation.sound_leader()?);
-    let has_landed = |write: &Write| match write.fate {
-        Fate::Stuck { copies, .. } => copies >= old.reached,
-        _ => write.asked.is_none(),
-    };
-    if !situation.writes.iter().all(has_landed) {
+    if !have_writes_landed(situation) {
         return None;
     }
     Some(match (committed_in(new.term, situation), stuck_write(situation)) {

@@ -1,6 +1,6 @@
 //! Questions about the cluster that the lesson's tasks, instructions and episodes share.
 
-use playground_model::situation::{Fate, Situation, Write};
+use playground_model::situation::{Fate, Leader, Situation, Standing, Write};
 use playground_view::queries::leader_node;
 use playground_view::situation::situation_at;
 use raft_core::Node;
@@ -31,6 +31,32 @@ pub(super) fn are_writes_answered(situation: &Situation) -> bool {
 pub(crate) fn has_established_leader(situation: &Situation, timeline: &Timeline) -> bool {
     let has_committed = |leader: &Node<_>| leader.log().term_at(leader.commit_index()) == Some(leader.current_term());
     situation.sound_leader().is_some() && leader_node(timeline.world()).is_some_and(has_committed)
+}
+
+/// Whether nothing is under way: there is an established leader, and every write has got as far as it can.
+pub(super) fn is_settled(situation: &Situation, timeline: &Timeline) -> bool {
+    let has_queues = timeline.world().clients().iter().any(|client| client.queued() > 0);
+    has_established_leader(situation, timeline) && have_writes_landed(situation) && !has_queues
+}
+
+/// Whether each write is answered, or is in every log that a leader that is cut off can reach.
+pub(super) fn have_writes_landed(situation: &Situation) -> bool {
+    situation
+        .writes
+        .iter()
+        .all(|write| match (write.fate, situation.cut_off_leader()) {
+            (Fate::Stuck { copies, .. }, Some(old)) => copies >= old.reached,
+            _ => write.asked.is_none(),
+        })
+}
+
+/// Whether one of the two leaders in a partition has been sent a write.
+pub(super) fn has_had_write(leader: &Leader, situation: &Situation) -> bool {
+    let landed = match leader.standing {
+        Standing::CutOff => stuck_write(situation),
+        _ => committed_in(leader.term, situation),
+    };
+    landed.is_some() || situation.writes.iter().any(|write| write.asked == Some(leader.server))
 }
 
 pub(super) fn stuck_write(situation: &Situation) -> Option<&Write> {

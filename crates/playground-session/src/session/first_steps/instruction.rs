@@ -80,7 +80,7 @@ fn for_open_task(progress: &Progress, timeline: &Timeline) -> Instruction {
 }
 
 /// What must be done before there can be a sound leader.
-fn repair(situation: &Situation, timeline: &Timeline) -> Option<Instruction> {
+pub(super) fn repair(situation: &Situation, timeline: &Timeline) -> Option<Instruction> {
     // A deaf leader gets too few replies to commit, but its heartbeats keep the others from campaigning.
     let has_deaf_leader = situation.leaders.iter().any(|leader| leader.standing == Standing::Deaf);
     match situation.shortage {
@@ -91,10 +91,10 @@ fn repair(situation: &Situation, timeline: &Timeline) -> Option<Instruction> {
 }
 
 fn between_two_leaders(new: &Leader, old: &Leader, situation: &Situation) -> Instruction {
-    let is_asked = |leader: &Leader| situation.writes.iter().any(|write| write.asked == Some(leader.server));
-    let wrote_to_new = is_asked(new) || facts::committed_in(new.term, situation).is_some();
-    let wrote_to_old = is_asked(old) || facts::stuck_write(situation).is_some();
-    match (wrote_to_new, wrote_to_old) {
+    match (
+        facts::has_had_write(new, situation),
+        facts::has_had_write(old, situation),
+    ) {
         (false, false) => Instruction::WriteToBoth([new.server, old.server]),
         (true, false) => Instruction::WriteTo(old.server),
         (false, true) => Instruction::WriteTo(new.server),

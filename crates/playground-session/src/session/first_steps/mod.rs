@@ -1,11 +1,13 @@
 //! The *first steps* are the lesson for a new user. Each of its [`Task`]s counts however it was done, and in any order.
 //!
-//! `progress` remembers which tasks are done. The next instruction is derived from those and from the [`Situation`], a
+//! `progress` remembers which tasks are done. The next instruction is derived from those and from the `Situation`, a
 //! summary of the cluster at the cursor, in which a *sound* leader is one that can commit. `plan` turns an instruction
-//! into actions, and `episode` plans the film of what follows.
+//! into actions, `asking` decides whether the lesson has asked for an action, and `episode` plans the film of what
+//! follows one.
 //!
 //! Tasks are noted while a scene is built, so only states that reach the screen count.
 
+mod asking;
 mod episode;
 mod facts;
 mod instruction;
@@ -16,12 +18,11 @@ use std::rc::Rc;
 
 use playground_model::Action;
 use playground_model::first_steps::{Instruction, Prompt};
-use playground_model::situation::Situation;
-use playground_view::queries::{has_cuts, past_commands};
+use playground_view::queries::past_commands;
 use playground_view::situation::situation_at;
 use raft_sim::{Command, Moment, Timeline};
 
-use super::requests::written;
+pub(crate) use asking::Before;
 pub(crate) use episode::{Episode, Goal};
 pub(super) use facts::has_established_leader;
 pub(crate) use plan::actions_for;
@@ -32,6 +33,8 @@ pub(crate) struct FirstSteps {
     pub(crate) progress: Progress,
     /// Where the reader left the lesson for an experiment.
     pub(crate) departure: Option<Departure>,
+    /// Whether the reader has done something that was not asked for, and the cluster has yet to be found settled.
+    has_strayed: bool,
 }
 
 /// A place in the lesson, in the form that survives a reload.
@@ -40,24 +43,6 @@ pub(crate) struct Departure {
     pub(crate) code: Rc<str>,
     /// See `Session::save_instruction`.
     pub(crate) instruction: Rc<str>,
-}
-
-/// What the cluster was like before an action.
-pub(crate) struct Before {
-    situation: Situation,
-    branch: u64,
-    /// The goal of the episode that was being told.
-    pub(crate) open_goal: Option<Goal>,
-}
-
-impl Before {
-    pub(crate) fn new(open_goal: Option<Goal>, timeline: &Timeline) -> Before {
-        Before {
-            situation: facts::lesson_situation(timeline),
-            branch: timeline.branch_number(),
-            open_goal,
-        }
-    }
 }
 
 impl FirstSteps {
@@ -69,39 +54,20 @@ impl FirstSteps {
         }
     }
 
-    /// What an action's commands lead to, if they carry out an instruction that is still open.
-    pub(crate) fn goal_of(&self, commands: &[Command], before: &Before, timeline: &Timeline) -> Option<Goal> {
-        if self.progress.is_finished() {
-            let left = before.branch;
-            return (left != timeline.branch_number()).then_some(Goal::Branch { left });
-        }
-        let is_open = |task| !self.progress.is_done(task, timeline);
-        let situation = situation_at(timeline);
-        let writes = commands.iter().any(|command| written(command).is_some());
-        let was_split = before.situation.cut_off_leader().is_some();
-        if situation.cut_off_leader().is_some() {
-            return (is_open(Task::WriteToBoth) && (writes || !was_split)).then_some(Goal::Split);
-        }
-        if was_split && is_open(Task::Heal) && !has_cuts(timeline.world()) {
-            return Goal::repair(&before.situation);
-        }
-        match before.situation.sound_leader() {
-            Some(leader) if situation.down.contains(&leader.server) => {
-                is_open(Task::CrashLeader).then_some(Goal::Election { crashed: leader.server })
-            }
-            leader => (writes && leader.is_some() && is_open(Task::Write)).then_some(Goal::Commit),
-        }
-    }
-
-    /// The instruction at the cursor; `None` once the lesson is finished.
+    /// The instruction at the cursor. Once the lesson is finished, there is one only while the cluster is stuck.
     pub(crate) fn instruction(&self, timeline: &Timeline) -> Option<Instruction> {
-        (!self.progress.is_finished()).then(|| instruction::next(&self.progress, timeline))
+        if self.progress.is_finished() {
+            instruction::repair(&situation_at(timeline), timeline)
+        } else {
+            Some(instruction::next(&self.progress, timeline))
+        }
     }
 
     /// What the lesson asks at the cursor, unless it is suspended.
     pub(crate) fn prompt(&self, has_acted: bool, timeline: &Timeline) -> Prompt {
         let done = self.progress.count(timeline);
         match self.instruction(timeline) {
+            Some(repair) if self.progress.is_finished() => Prompt::Stuck(repair),
             Some(_) if done == 0 && !has_acted => Prompt::Invitation,
             Some(instruction) => Prompt::Instruction {
                 number: done + 1,

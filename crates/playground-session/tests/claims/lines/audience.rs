@@ -70,13 +70,13 @@ impl Audience<'_> {
         }
     }
 
-    /// A conclusion is about the cluster at the cursor, or else about the branches, of which the oracle knows nothing.
+    /// A conclusion is about the cluster at the cursor, or else about the cursor, of which the oracle knows nothing.
     pub(super) fn read_conclusion(&mut self) {
         let scene = self.session.scene();
         let Some(conclusion) = scene.told.as_ref().and_then(|told| told.conclusion.as_ref()) else {
             return;
         };
-        if ["gone_back", "branched"].contains(&conclusion.name()) {
+        if conclusion.name() == "gone_back" {
             return;
         }
         let now = self.session.timeline().moment();

@@ -17,7 +17,7 @@ use playground_session::model::first_steps::INSTRUCTIONS;
 use playground_session::model::network::Preset;
 use playground_session::session::{Action, Command, Player, Session};
 use playground_text::Lang;
-use raft_core::Random;
+use raft_core::{NodeId, Random};
 
 use self::audience::Audience;
 use self::jury::Jury;
@@ -36,6 +36,7 @@ fn every_line_is_true_and_every_argument_is_checked() {
         cases::read(script, &mut jury);
     }
     heal_early(&mut jury);
+    change_the_past(&mut jury);
     for seed in seeds() {
         play_freely(seed, &mut jury);
         start_here(seed, &mut jury);
@@ -108,5 +109,28 @@ fn heal_early(jury: &mut Jury) {
             audience.watch(40_000);
             audience.read_conclusion();
         }
+    }
+}
+
+/// After the lesson, the first action in the past has a conclusion of its own.
+fn change_the_past(jury: &mut Jury) {
+    let crash = |id| Command::Crash { server: NodeId(id) };
+    let crashes = (1..=5).map(|id| vec![crash(id)]).chain([[1, 2, 3].map(crash).into()]);
+    for commands in crashes.chain([vec![Command::HealAll]]) {
+        let mut audience = Audience::new("a change to the past".to_owned(), Session::opening_result(), jury);
+        audience.session.show_first_steps(true);
+        // Writing first has another conclusion, because no server is down yet.
+        let buttons = std::iter::repeat_n(Action::TakeFirstStep, INSTRUCTIONS as usize - 1);
+        for action in [Action::WriteNext].into_iter().chain(buttons) {
+            audience.act(action);
+            audience.act(Action::Play);
+            audience.watch(40_000);
+            audience.read_conclusion();
+        }
+        for action in [Action::RewindFirstSteps, Action::DoAll(commands), Action::Play] {
+            audience.act(action);
+        }
+        audience.watch(40_000);
+        audience.read_conclusion();
     }
 }

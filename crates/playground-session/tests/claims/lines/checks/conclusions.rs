@@ -38,6 +38,16 @@ pub(super) const CHECKS: Table = &[
         has_lost(oracle, fact) && oracle.now.commit_of(kept).is_some() && oracle.now.has_logged(fact.id("old"), kept)
     }),
     ("lost", has_lost),
+    ("stuck_apart", |oracle, _| {
+        !oracle.now.has_majority() && oracle.now.are_enough_running()
+    }),
+    ("stuck_down", |oracle, _| !oracle.now.are_enough_running()),
+    ("goes_on", |oracle, fact| {
+        let leader = fact.leader();
+        oracle.now.can_commit(leader)
+            && oracle.now.reached_voters(leader) == fact.number("reached")
+            && oracle.now.voter_count(leader) == fact.number("voters")
+    }),
     ("stepped_down", |oracle, fact| {
         let old = fact.id("old");
         oracle.has_led(old) && !oracle.now.leads(old) && oracle.now.known_leader(old) == Some(fact.id("new"))
