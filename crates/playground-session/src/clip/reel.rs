@@ -177,9 +177,11 @@ impl Clip {
             focus: None,
             weight: Weight::TurningPoint,
             from: footage.moment_at(shot.at_us),
+            onset_us: shot.at_us,
             lead_us: shot.at_us,
             event: footage.moment_at(shot.at_us),
             rest: footage.moment_at(shot.pose.us.min(footage.end_us)),
+            until: footage.moment_at(shot.pose.us.min(footage.end_us)),
             outdated: None,
             decisions: Vec::new(),
         };

@@ -6,6 +6,7 @@
 
 mod decisions;
 mod folding;
+mod lead_in;
 mod narration;
 mod selection;
 
@@ -21,6 +22,7 @@ use raft_sim::{Instant, Moment};
 use super::cue::{Footage, just_before};
 use super::flights;
 pub(crate) use decisions::ShownDecision;
+use lead_in::{LeadIn, notable};
 
 /// A beat rests this far into the flight of the messages that it sends, where they are furthest from each other.
 const REQUEST_SHARE: f64 = 0.6;
@@ -29,6 +31,8 @@ const REPLY_SHARE: f64 = 0.35;
 const SETTLING_GLANCES: f64 = 0.4;
 /// A delayed message is followed for no longer than this many glances.
 const FLIGHT_GLANCES_MAX: u64 = 5;
+/// A wait of this many glances can still pass before a line's onset.
+const HURRIED_GLANCES_MAX: u64 = 30;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Beat {
@@ -39,12 +43,16 @@ pub(crate) struct Beat {
     pub(crate) weight: Weight,
     /// Where the line appears.
     pub(crate) from: Moment,
-    /// When the motion that leads to the event begins. Until then, the line waits for it.
+    /// When the event, or a cause of it that can be seen, begins. The line is not up for long before that.
+    pub(crate) onset_us: u64,
+    /// When the last stage of the motion that leads to the event begins.
     pub(crate) lead_us: u64,
     /// The moment just after the event, or after the first of several like ones.
     pub(crate) event: Moment,
     /// Where the picture waits for the reader.
     pub(crate) rest: Moment,
+    /// Where the idle wait after the rest ends, if another line follows. The line stays current until then.
+    pub(crate) until: Moment,
     /// The first later moment at which the line is out of date.
     pub(crate) outdated: Option<Moment>,
     /// In order. Free play has none.
@@ -91,14 +99,35 @@ pub(crate) fn of_passage(
         }
         add_context(beat, footage);
     }
-    // No moment is without a line. An author's lines stay the only ones.
     if let Some(first) = beats.first_mut() {
-        match of_wait(footage.from, first.from).filter(|_| !drafts[0].is_authored) {
-            Some(wait) => beats.insert(0, wait),
-            None => first.from = footage.from,
-        }
+        let opening = open_passage(first, &drafts[0], footage);
+        beats.splice(0..0, opening);
     }
     beats
+}
+
+/// No moment is without a line, so the first one appears at the start and the picture hurries to its onset. If that
+/// would mislead, the wait gets a beat of its own, unless the lines are an author's.
+fn open_passage(first: &mut Beat, draft: &Draft, footage: &Footage) -> Option<Beat> {
+    if draft.is_authored {
+        let lead_in = LeadIn::of_first(footage.from, first.from, footage);
+        let onset_us = lead_in.map_or(first.onset_us, |lead_in| lead_in.onset_us);
+        first.onset_us = onset_us.clamp(footage.from.at.0, first.onset_us);
+    } else {
+        let mut earlier = footage.happenings_between(footage.from, first.from).iter();
+        let is_long = first.from.at.since_us(footage.from.at) > HURRIED_GLANCES_MAX * footage.glance_us;
+        if (is_long || earlier.any(|other| distracts(other, draft)))
+            && let Some(wait) = of_wait(footage.from, first.from)
+        {
+            return Some(Beat {
+                lead_us: wait.rest.at.0,
+                ..wait
+            });
+        }
+    }
+    first.show_broadcasts(footage.from.at.0..first.from.at.0, footage);
+    first.from = footage.from;
+    None
 }
 
 /// Lets everything recede under a line with a subject, except what its stretch changes, compares or counts.
@@ -139,9 +168,11 @@ pub(super) fn of_wait(from: Moment, stop: Moment) -> Option<Beat> {
         focus: None,
         weight: Weight::Routine,
         from,
+        onset_us: from.at.0,
         lead_us: from.at.0,
         event: from,
         rest: stop,
+        until: stop,
         outdated: None,
         decisions: Vec::new(),
     })
@@ -217,7 +248,7 @@ impl Draft {
 /// Gives each line its moments. Where the motion after one event is also the motion before the next, it goes to the
 /// line that is about it.
 fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
-    let mut beats = Vec::new();
+    let mut beats: Vec<Beat> = Vec::new();
     let mut earliest = footage.from;
     for (nth, draft) in drafts.iter().enumerate() {
         let next = drafts.get(nth + 1);
@@ -244,25 +275,57 @@ fn arrange(drafts: &[Draft], footage: &Footage, stop: Moment) -> Vec<Beat> {
             .max(draft.last)
             .max(earliest);
         let lead = footage.moment_at(draft.lead_us).min(draft.before).max(earliest);
-        // The line is up during the wait for its event, unless something else happens then.
-        let wait = footage.happenings_between(earliest, lead);
-        let distraction = wait.iter().rfind(|other| distracts(other, draft));
-        let from = distraction.map_or(earliest, |distraction| distraction.moment);
-        beats.push(Beat {
+        let lead_in = LeadIn::of(draft, earliest, footage);
+        let start = footage.moment_at(lead_in.from_us).clamp(earliest, lead);
+        let mut on_the_way = footage.happenings_between(start, lead).iter();
+        let distraction = on_the_way.rfind(|other| distracts(other, draft));
+        let from = distraction.map_or(start, |distraction| distraction.moment);
+        if let Some(previous) = beats.last_mut() {
+            previous.extend_over_wait(from, footage);
+        }
+        let mut beat = Beat {
             text: draft.text.clone(),
             span: draft.before..draft.last,
-            focus: Some(with_messages_until(&draft.focus, from.at.0..lead.at.0, footage)),
+            focus: Some(draft.focus.clone()),
             weight: draft.weight,
             from,
+            onset_us: lead_in.onset_us.max(from.at.0),
             lead_us: lead.at.0,
             event: draft.event,
             rest,
+            until: rest,
             outdated,
             decisions: Vec::new(),
-        });
+        };
+        beat.show_broadcasts(from.at.0..lead.at.0, footage);
+        beats.push(beat);
         earliest = rest;
     }
     beats
+}
+
+impl Beat {
+    /// Keeps the line current until the `next` one appears, or something else happens.
+    fn extend_over_wait(&mut self, next: Moment, footage: &Footage) {
+        let news = notable(footage.happenings_between(self.rest, next)).next();
+        let ends = [news.map(|news| news.moment), self.outdated].into_iter().flatten();
+        self.until = ends.map(just_before).fold(next, Moment::min).max(self.rest);
+        self.show_broadcasts(self.rest.at.0..self.until.at.0, footage);
+    }
+
+    /// Keeps the broadcasts that arrive during a time from receding, because there is nothing else to look at then.
+    fn show_broadcasts(&mut self, during_us: Range<u64>, footage: &Footage) {
+        let Some(messages) = self.focus.as_mut().and_then(|focus| focus.messages.as_mut()) else {
+            return;
+        };
+        let flights = || footage.flights.iter();
+        let broadcasts: BTreeSet<_> = flights()
+            .filter(|flight| during_us.start < flight.to_us && flight.to_us <= during_us.end)
+            .map(|flight| (flight.sender, flight.from_us))
+            .collect();
+        let ended = flights().filter(|flight| broadcasts.contains(&(flight.sender, flight.from_us)));
+        *messages = messages.iter().copied().chain(ended.map(|flight| flight.id)).collect();
+    }
 }
 
 /// When a line's effect is in place. A fault shows in what follows, such as timers that run down, so its line also gets
@@ -283,24 +346,6 @@ fn distracts(other: &Happening, draft: &Draft) -> bool {
     let is_by_others = !other.who.iter().any(|&actor| draft.focus.names(actor));
     let is_striking = other.weight() >= Weight::TurningPoint || (other.what.changes_state() && is_by_others);
     other.what.changes_cluster() || (is_striking && !draft.is_authored)
-}
-
-/// Adds the broadcasts that arrive during a line's wait, when there is nothing else to look at.
-fn with_messages_until(focus: &Focus, wait_us: Range<u64>, footage: &Footage) -> Focus {
-    let flights = || footage.flights.iter();
-    let broadcasts: BTreeSet<_> = flights()
-        .filter(|flight| wait_us.start < flight.to_us && flight.to_us <= wait_us.end)
-        .map(|flight| (flight.sender, flight.from_us))
-        .collect();
-    let ended = flights().filter(|flight| broadcasts.contains(&(flight.sender, flight.from_us)));
-    let messages = focus
-        .messages
-        .as_ref()
-        .map(|own| own.iter().copied().chain(ended.map(|flight| flight.id)).collect());
-    Focus {
-        messages,
-        ..focus.clone()
-    }
 }
 
 /// What else happens at the instant of an action, such as an election that the script starts right after a crash.

@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 use playground_model::{Staging, Subtitle};
 use playground_text::Text;
+use playground_view::explain::happening::Weight;
 use raft_sim::Moment;
 
 use super::beats::Beat;
@@ -86,31 +87,37 @@ pub(super) struct Line {
     past_us: i64,
     /// In a passage, when the picture moves on from the beat's rest.
     end_us: u64,
+    /// In a passage, when the idle wait after the rest is over.
+    until_us: u64,
 }
 
 impl Film {
-    /// Shows each line as its event happens: the user can step in, so nothing is announced. `current` is the line on
-    /// screen, from [`Film::line_to_carry`].
-    pub(super) fn of_free_play(pace: Pace, beats: Vec<Beat>, current: Option<Line>) -> Film {
-        let mut lines = Vec::from_iter(current);
+    /// Shows each line as its event happens: the user can step in, so nothing is announced. It begins with the `lines`
+    /// from [`Film::lines_to_carry`].
+    pub(super) fn of_free_play(pace: Pace, beats: Vec<Beat>, mut lines: Vec<Line>) -> Film {
         let real_us = |moment: Moment| pace.real_us_at(moment.at.0).cast_signed();
         for beat in beats {
-            let from_us = real_us(beat.event);
+            let mut from_us = real_us(beat.event);
             if let Some(last) = lines.last()
                 && from_us < last.from_us + GLIMPSE_US.cast_signed()
             {
                 // Of several actions at once, the user has just done the last.
                 let is_weightier = beat.weight > last.beat.weight || from_us == 0 && beat.weight == last.beat.weight;
-                if last.from_us < 0 || !is_weightier {
+                if is_weightier && last.from_us >= 0 {
+                    from_us = from_us.max(last.from_us);
+                    lines.pop();
+                } else if beat.weight == Weight::TurningPoint && from_us >= last.from_us {
+                    from_us = last.from_us + GLIMPSE_US.cast_signed();
+                } else {
                     continue;
                 }
-                lines.pop();
             }
             lines.push(Line {
                 past_us: beat.outdated.map_or(i64::MAX, real_us),
                 beat,
                 from_us,
                 end_us: 0,
+                until_us: 0,
             });
         }
         Film {
@@ -173,14 +180,17 @@ impl Film {
 
     pub(crate) fn subtitle(&self, real_us: u64) -> Option<Subtitle> {
         let Line {
-            beat, past_us, end_us, ..
+            beat,
+            past_us,
+            until_us,
+            ..
         } = &self.lines[self.line_index(real_us)?];
         let is_past = real_us.cast_signed() >= *past_us;
         Some(Subtitle {
             text: beat.text.clone(),
             span: beat.span.clone(),
             is_past,
-            focus: if real_us < *end_us { beat.focus.clone() } else { None },
+            focus: if real_us < *until_us { beat.focus.clone() } else { None },
         })
     }
 
@@ -202,15 +212,21 @@ impl Film {
         self.lines.iter().map(|line| &line.beat.text)
     }
 
-    /// The line on screen, for a film that takes over at `real_us`.
-    pub(super) fn line_to_carry(&self, real_us: u64) -> Option<Line> {
-        let line = &self.lines[self.line_index(real_us)?];
-        let real_us = real_us.cast_signed();
-        Some(Line {
-            beat: line.beat.clone(),
-            from_us: line.from_us - real_us,
-            past_us: line.past_us.saturating_sub(real_us),
-            end_us: 0,
-        })
+    /// For a film that takes over at `real_us`: the line on screen, and one that is waiting for it to be read.
+    pub(super) fn lines_to_carry(&self, real_us: u64) -> Vec<Line> {
+        let Some(current) = self.line_index(real_us) else {
+            return Vec::new();
+        };
+        let has_happened = |line: &&Line| self.pace.real_us_at(line.beat.event.at.0) <= real_us;
+        let carried = |line: &Line| Line {
+            from_us: line.from_us - real_us.cast_signed(),
+            past_us: line.past_us.saturating_sub(real_us.cast_signed()),
+            ..line.clone()
+        };
+        self.lines[current..]
+            .iter()
+            .take_while(has_happened)
+            .map(carried)
+            .collect()
     }
 }

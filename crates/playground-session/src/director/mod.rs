@@ -133,7 +133,7 @@ impl Director {
                 pace
             }
         };
-        Film::of_free_play(pace, beats, self.film.line_to_carry(self.played_us))
+        Film::of_free_play(pace, beats, self.film.lines_to_carry(self.played_us))
     }
 
     /// Lets real time pass, and returns the position to play to.

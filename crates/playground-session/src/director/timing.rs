@@ -17,9 +17,11 @@ use super::reading_time::reading_us;
 
 // The longest that each part of a passage may take, unless a line takes longer to read.
 /// The motion between two lines.
-const GAP_SECONDS_MAX: f64 = 1.2;
-/// A line's wait for the motion that leads to its event. A short line waits less.
-const WAIT_SECONDS_MAX: f64 = 2.0;
+const GAP_SECONDS_MAX: f64 = 0.9;
+/// The time from a line's appearance until its event, or a cause of it, begins.
+const ONSET_SECONDS_MAX: f64 = 0.7;
+/// The earlier stages of the motion that leads to a line's event. A short line has less time for them.
+const LEAD_IN_SECONDS_MAX: f64 = 2.0;
 /// The rest of the motion under a line.
 const MOTION_SECONDS_MAX: f64 = 3.5;
 /// The motion after the last line.
@@ -27,10 +29,8 @@ const ENDING_SECONDS_MAX: f64 = 2.8;
 
 /// Slower motion than this looks like none, so the picture stands still instead.
 const SECONDS_PER_GLANCE_MAX: f64 = 4.0;
-/// The motion before an event plays this many times slower than the motion after it.
-const SUSPENSE: f64 = 2.0;
-/// However long the wait for an event, what follows it gets this share of the line's time.
-const AFTER_SHARE_MIN: f64 = 0.3;
+/// What follows a line's event keeps this time, even if the line has been read.
+const AFTERMATH_SECONDS_MIN: f64 = 1.0;
 const SHORT_PASSAGE_LINES: usize = 4;
 /// A short passage shows its closing heartbeats in full if they have no more rounds than this.
 const HEARTBEAT_ROUNDS_MAX: usize = 5;
@@ -62,7 +62,9 @@ pub(crate) fn tell(footage: &Footage, beats: &[Beat], stop: Moment, layers: Laye
     demands.extend(halves.map(|(from_us, to_us)| slow_motion(from_us, to_us, footage.glance_us)));
     let stills = beats
         .iter()
-        .flat_map(|beat| [beat.from, beat.rest])
+        .filter(|beat| beat.is_sudden(footage.glance_us))
+        .map(|beat| beat.from)
+        .chain(beats.iter().map(|beat| beat.rest))
         .chain(
             beats
                 .iter()
@@ -88,12 +90,12 @@ pub(crate) fn tell(footage: &Footage, beats: &[Beat], stop: Moment, layers: Laye
         reading_us(&beat.text.text(locale)).saturating_sub(still_us) as f64 / 1e6
     };
     let mut fitting = Fitting::new(&demands, &brakes, from_us..to_us);
-    let brisk = fitting.meet(&limits(from_us..to_us, beats, motion_seconds));
-    let stretched = beats
+    let brisk = fitting.meet(&limits(from_us..to_us, beats, footage.glance_us, motion_seconds));
+    let fitted = beats
         .iter()
-        .flat_map(|beat| stretch(beat, motion_seconds(beat), &brisk, &gestures, footage.glance_us));
-    let pace = fitting.meet(&stretched.collect::<Vec<_>>());
-    Film::of_passage(pace, beats, &poses, gestures, stop, locale)
+        .filter_map(|beat| fit_to_line(beat, motion_seconds(beat), &brisk, &gestures, footage.glance_us));
+    let pace = fitting.meet(&fitted.collect::<Vec<_>>());
+    Film::of_passage(pace, beats, &poses, gestures, stop, footage.glance_us, locale)
 }
 
 /// Makes a stretch slow enough to watch, even if only a heartbeat, a retry or a timer moves.
@@ -132,18 +134,22 @@ fn closing_heartbeats(footage: &Footage, to_us: u64, layers: Layers) -> Vec<Dema
 }
 
 /// Divides a time into the parts of a passage, each with the most that it may take.
-fn limits(whole: Range<u64>, beats: &[Beat], motion_seconds: impl Fn(&Beat) -> f64) -> Vec<Budget> {
+fn limits(whole: Range<u64>, beats: &[Beat], glance_us: u64, motion_seconds: impl Fn(&Beat) -> f64) -> Vec<Budget> {
     let mut limits = Vec::new();
     let mut gap_from_us = whole.start;
     for beat in beats {
+        // Braking after a long wait takes time, so it may go on a little past the onset.
+        let is_hurried = beat.onset_us > beat.from.at.0 + glance_us;
+        let braked_us = beat.onset_us + if is_hurried { glance_us / 8 } else { 0 };
         limits.extend([
             Demand::new(gap_from_us, beat.from.at.0, GAP_SECONDS_MAX),
+            Demand::new(beat.from.at.0, braked_us, ONSET_SECONDS_MAX),
             Demand::new(
-                beat.from.at.0,
+                beat.onset_us,
                 beat.lead_us,
-                motion_seconds(beat).clamp(GAP_SECONDS_MAX, WAIT_SECONDS_MAX),
+                motion_seconds(beat).clamp(GAP_SECONDS_MAX, LEAD_IN_SECONDS_MAX),
             ),
-            Demand::new(beat.lead_us, beat.rest.at.0, MOTION_SECONDS_MAX),
+            Demand::new(beat.lead_us.max(beat.onset_us), beat.rest.at.0, MOTION_SECONDS_MAX),
         ]);
         gap_from_us = beat.rest.at.0;
     }
@@ -152,35 +158,28 @@ fn limits(whole: Range<u64>, beats: &[Beat], motion_seconds: impl Fn(&Beat) -> f
     limits.into_iter().map(Budget::AtMost).collect()
 }
 
-/// Slows the motion before and after a beat's event, if the `brisk` pace leaves some of the line's `seconds` unused.
-fn stretch(
-    beat: &Beat,
-    seconds: f64,
-    brisk: &Pace,
-    gestures: &[Gesture],
-    glance_us: u64,
-) -> impl Iterator<Item = Budget> {
-    let [before, after] = [(beat.from, beat.event), (beat.event, beat.rest)]
-        .map(|(from, to)| Demand::new(from.at.0, to.at.0, brisk.seconds_between(from.at.0, to.at.0)));
-    let slowed = |half: Demand, wanted: f64| {
-        let glances = half.to_us.saturating_sub(half.from_us) as f64 / glance_us as f64;
-        wanted.min(SECONDS_PER_GLANCE_MAX * glances).max(half.seconds)
-    };
-    let share_after = after.seconds / (after.seconds + SUSPENSE * before.seconds).max(f64::EPSILON);
-    let before_seconds = slowed(
-        before,
-        seconds - slowed(after, seconds * share_after.max(AFTER_SHARE_MIN)),
-    );
+/// Slows a beat's motion from its onset on, if the `brisk` pace leaves some of the line's `seconds` unused. If it needs
+/// more than those, the idle wait after the event is shortened.
+fn fit_to_line(beat: &Beat, seconds: f64, brisk: &Pace, gestures: &[Gesture], glance_us: u64) -> Option<Budget> {
     let leads_to_event = |gesture: &Gesture| gesture.precedes_step() && gesture.moment.at == beat.event.at;
     let notice_us = if gestures.iter().any(leads_to_event) {
         GESTURE_US
-    } else {
+    } else if beat.onset_us == beat.event.at.0 {
         NOTICE_US
+    } else {
+        0
     };
-    let left_seconds = seconds - before_seconds.max(notice_us as f64 / 1e6);
-    let after_seconds = slowed(after, left_seconds.max(seconds * AFTER_SHARE_MIN));
-    [(before, before_seconds), (after, after_seconds)]
-        .into_iter()
-        .filter(|(half, seconds)| *seconds > half.seconds)
-        .map(|(half, seconds)| Budget::Exactly(Demand { seconds, ..half }))
+    let waiting_seconds = brisk
+        .seconds_between(beat.from.at.0, beat.onset_us)
+        .max(notice_us as f64 / 1e6);
+    let (from_us, to_us) = (beat.onset_us, beat.until.at.0);
+    let glances = to_us.saturating_sub(from_us) as f64 / glance_us as f64;
+    let seconds = (seconds - waiting_seconds).min(SECONDS_PER_GLANCE_MAX * glances);
+    let spare_seconds = seconds - brisk.seconds_between(from_us, to_us);
+    if spare_seconds > 0.0 {
+        return Some(Budget::Exactly(Demand::new(from_us, to_us, seconds)));
+    }
+    let event_us = beat.span.end.at.0;
+    let after_seconds = (brisk.seconds_between(event_us, to_us) + spare_seconds).max(AFTERMATH_SECONDS_MIN);
+    (beat.rest.at < beat.until.at).then(|| Budget::AtMost(Demand::new(event_us, to_us, after_seconds)))
 }

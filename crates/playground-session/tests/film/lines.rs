@@ -5,11 +5,12 @@ use std::rc::Rc;
 use playground_session::model::example::Stop;
 use playground_session::model::{Actor, Cargo, MessageView, Role, Scene, ServerView, Target};
 use playground_text::{Arg, Lang, Text};
+use raft_sim::{Event, EventKind, Timeline};
 
 use super::viewer::{Line, Viewing};
 
 /// What is wrong with the lines on the way to a stop.
-pub(super) fn faults(viewing: &Viewing, stop: &Stop, lang: Lang) -> Vec<String> {
+pub(super) fn faults(viewing: &Viewing, stop: &Stop, lang: Lang, timeline: &Timeline) -> Vec<String> {
     let mut faults = Vec::new();
     let authored = &stop.outline.narration;
     if !authored.is_empty() && viewing.lines.len() != authored.len() {
@@ -22,6 +23,10 @@ pub(super) fn faults(viewing: &Viewing, stop: &Stop, lang: Lang) -> Vec<String> 
         let checks = [
             (is_readable(line, lang), "too short"),
             (!authored.is_empty() || shows_event(&line.text, &line.scenes), "late"),
+            (
+                is_on_time(line, timeline) || !authored.is_empty() && shows_news(line),
+                "early",
+            ),
             (stays_true(line, !authored.is_empty()), "outdated"),
         ];
         let failed = checks.into_iter().filter(|(holds, _)| !holds);
@@ -40,6 +45,50 @@ fn is_readable(line: &Line, lang: Lang) -> bool {
     let words = text.split(|letter: char| letter == ' ' || !letter.is_ascii() && letter != '’');
     let words = words.filter(|word| word.contains(char::is_alphanumeric)).count();
     line.current_seconds >= (words as f64 * 0.24 + characters as f64 / 6.0).max(1.0)
+}
+
+/// Whether the line's event, or a cause of it that can be seen, has begun a second after the line has appeared. A line
+/// without an event is about whatever is under way.
+pub(super) fn is_on_time(line: &Line, timeline: &Timeline) -> bool {
+    let Some((scene_count, cursor)) = line.first_second else {
+        return true;
+    };
+    let scenes = &line.scenes[..scene_count];
+    let has_event = !line.span.is_empty() && line.text.name() != "time_passes";
+    if !has_event || cursor.step > line.span.start.step || scenes.iter().any(|scene| scene.staging.is_moving()) {
+        return true;
+    }
+    let event = timeline.events().iter().find(|event| event.step > line.span.start.step);
+    let mut causes = std::iter::successors(event.cloned(), |event| match event.kind {
+        EventKind::TimerFired => None,
+        _ => timeline.event(event.cause?),
+    });
+    let is_seen = |cause: Event| match cause.kind {
+        EventKind::Sent { message, .. }
+        | EventKind::Asked { message, .. }
+        | EventKind::Answered { message, .. }
+        | EventKind::Duplicated { message, .. } => {
+            let mut flights = scenes.iter().flat_map(|scene| scene.in_flight());
+            cursor.at.0 > line.from_us && flights.any(|flight| flight.id == message.0)
+        }
+        EventKind::TimerFired => cause.at.0 >= line.from_us && cause.step <= cursor.step,
+        _ => false,
+    };
+    causes.any(is_seen)
+}
+
+/// Whether something other than routine is under way in a line's first second. A written line can sum that up.
+fn shows_news(line: &Line) -> bool {
+    let scenes = &line.scenes[..line.first_second.map_or(0, |(scene_count, _)| scene_count)];
+    let has_news = |scene: &Rc<Scene>| {
+        // The line may have appeared in the same frame as the news.
+        let is_fresh = scene
+            .story
+            .first()
+            .is_some_and(|news| news.at_us + 1_000 >= line.from_us);
+        is_fresh || scene.in_flight().any(|message| !message.is_routine())
+    };
+    scenes.iter().any(has_news)
 }
 
 /// Whether the line's own event happens in these scenes, to each server or client that it names as acting.

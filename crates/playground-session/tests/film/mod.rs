@@ -114,7 +114,7 @@ fn watch_examples(examples: impl Iterator<Item = Rc<Example>>, lang: Lang) -> (V
             println!("    > {}", stop.text);
 
             let mut faults = faults(&viewing);
-            faults.extend(lines::faults(&viewing, stop, lang));
+            faults.extend(lines::faults(&viewing, stop, lang, session.timeline()));
             if viewing.seconds > 45.0 || viewing.longest_wait > 3.5 {
                 faults.push(format!(
                     "takes {:.1} s, waits {:.1} s",

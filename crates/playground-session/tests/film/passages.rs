@@ -281,3 +281,16 @@ fn an_overwrite_gets_a_line_however_much_else_happens() {
         "{texts:?}"
     );
 }
+
+#[test]
+fn a_written_line_is_on_time_after_any_wait() {
+    for ms in [50, 300, 2_000, 10_000] {
+        let viewing = watch_script(&format!(
+            "at {ms} ms: crash S2\n  narrate: S2 crashes.\n+{ms} ms: crash S3\n  narrate: S3 follows.\n  say: Done."
+        ));
+        for line in &viewing.lines {
+            let (_, cursor) = line.first_second.unwrap();
+            assert!(cursor >= line.span.end, "{ms} ms: {line:?}");
+        }
+    }
+}

@@ -1,11 +1,11 @@
 //! Watches a player at 60 frames a second, and times what its scenes show. It knows nothing of the director.
 
 use std::collections::{BTreeMap, HashSet};
-
+use std::ops::Range;
 use std::rc::Rc;
 
 use playground_session::model::{Actor, MessageKind, Scene};
-use playground_session::session::Player;
+use playground_session::session::{Moment, Player};
 use playground_session::view::{DrawReason, DrawScheduler};
 use playground_text::{Lang, Text};
 
@@ -43,6 +43,12 @@ pub(super) struct Line {
     pub(super) current_seconds: f64,
     /// The scenes that were shown under it until then.
     pub(super) scenes: Vec<Rc<Scene>>,
+    /// The moments that it tells of.
+    pub(super) span: Range<Moment>,
+    /// The cluster time at which it appeared.
+    pub(super) from_us: u64,
+    /// How many of the scenes were shown in its first second, and where the cursor was by then.
+    pub(super) first_second: Option<(usize, Moment)>,
 }
 
 impl Line {
@@ -66,8 +72,9 @@ impl Viewing {
         self.lines.iter().map(Line::english).collect()
     }
 
-    fn read_subtitle(&mut self, scene: &Rc<Scene>) {
+    fn read_subtitle(&mut self, scene: &Rc<Scene>, player: &dyn Player) {
         let Some(subtitle) = &scene.subtitle else { return };
+        let [now_us, _] = player.time_us();
         // The same words can come again, after they have been marked as past.
         let is_same =
             |line: &Line| line.text == subtitle.text && (subtitle.is_past || line.current_seconds == line.seconds);
@@ -78,6 +85,9 @@ impl Viewing {
                 seconds: 0.0,
                 current_seconds: 0.0,
                 scenes: Vec::new(),
+                span: subtitle.span.clone(),
+                from_us: now_us,
+                first_second: None,
             });
         }
         let line = self.lines.last_mut().expect("a line");
@@ -87,6 +97,9 @@ impl Viewing {
             if !line.scenes.last().is_some_and(|last| Rc::ptr_eq(last, scene)) {
                 line.scenes.push(Rc::clone(scene));
             }
+        }
+        if line.seconds >= 1.0 && line.first_second.is_none() {
+            line.first_second = Some((line.scenes.len(), player.look_ahead(now_us).from));
         }
     }
 }
@@ -129,13 +142,24 @@ pub(super) fn watch(player: &mut dyn Player, mut is_over: impl FnMut(&Scene, f64
         }
 
         let is_down = |to: Actor| to.server().is_some_and(|to| scene.situation.down.contains(&to));
+        let is_retrying = |actor: Actor| {
+            let client = scene
+                .activity
+                .clients
+                .iter()
+                .find(|client| actor == Actor::Client(client.id));
+            client
+                .and_then(|client| client.call.as_ref())
+                .is_some_and(|call| call.tries > 1)
+        };
         for message in scene
             .in_flight()
             .filter(|message| !message.is_routine() && !message.lost)
         {
             // A message that says the same as an earlier one is a retry.
             let content = format!("{:?}", (message.ends(), message.kind, message.term, &message.cargo));
-            if contents.insert(content) && message.sent_us >= before_us && !is_down(message.ends().1) {
+            let is_news = contents.insert(content) && !is_retrying(message.ends().0) && !is_retrying(message.ends().1);
+            if is_news && message.sent_us >= before_us && !is_down(message.ends().1) {
                 in_flight.insert(message.id, (message.clone(), moving_seconds));
             }
         }
@@ -152,7 +176,7 @@ pub(super) fn watch(player: &mut dyn Player, mut is_over: impl FnMut(&Scene, f64
         wait = if is_waiting { wait + FRAME_SECONDS } else { 0.0 };
         viewing.longest_wait = viewing.longest_wait.max(wait);
 
-        viewing.read_subtitle(&scene);
+        viewing.read_subtitle(&scene, player);
 
         let stride_us = (now_us - before_us) as f64;
         // Playback may stand still for a line, which it brakes for.

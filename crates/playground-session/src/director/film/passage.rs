@@ -13,10 +13,8 @@ use crate::director::gesture::{Gesture, GestureKind};
 use crate::director::pace::Pace;
 use crate::director::reading_time::reading_us;
 
-/// A line appears at least this long before its event, so that the eye can find the subject.
+/// A line appears this long before a sudden event, so that the eye can find the subject.
 pub(in crate::director) const NOTICE_US: u64 = 600_000;
-/// The picture stands still for no longer than this before an event.
-const WAIT_US_MAX: u64 = 1_600_000;
 /// The picture rests for at least this long at the end of a line.
 pub(in crate::director) const REST_US: u64 = 300_000;
 /// A result that the next action undoes is on screen for this long.
@@ -47,6 +45,7 @@ impl Film {
         poses: &[Moment],
         gestures: Vec<Gesture>,
         stop: Moment,
+        glance_us: u64,
         locale: Locale,
     ) -> Film {
         let mut film = Film {
@@ -60,26 +59,25 @@ impl Film {
             film.hold_at_stations(&mut stations, beat.from, end_us);
             let from_us = film.arrival_us(beat.from);
             let read_us = from_us + reading_us(&beat.text.text(locale));
-            if beat.from < beat.event {
-                // If there is too little motion, most of the reading comes before the event.
-                let unused_us = read_us.saturating_sub(film.arrival_us(beat.rest) + beat.comparing_us() + REST_US);
+            if beat.is_sudden(glance_us) && beat.from < beat.event {
                 let notice_us = (from_us + NOTICE_US).saturating_sub(film.arrival_us(beat.event));
-                film.hold(beat.from, notice_us.max(WAIT_US_MAX.min(unused_us * 2 / 3)));
+                film.hold(beat.from, notice_us);
             }
             film.hold_at_stations(&mut stations, beat.rest, from_us);
             let last_decision = beat.decisions.last().map_or(beat.event, |decision| decision.moment);
             let seen_us = film.real_us_at(beat.event.max(last_decision)) + POSE_US;
-            film.hold(
-                beat.rest,
-                REST_US.max(read_us.max(seen_us).saturating_sub(film.arrival_us(beat.rest))),
-            );
+            let unread_us = read_us.saturating_sub(film.arrival_us(beat.until));
+            let unseen_us = seen_us.saturating_sub(film.arrival_us(beat.rest));
+            film.hold(beat.rest, REST_US.max(unread_us).max(unseen_us));
 
             end_us = film.arrival_us(beat.rest);
+            let until_us = film.arrival_us(beat.until);
             film.lines.push(Line {
                 beat: beat.clone(),
                 from_us: from_us.cast_signed(),
-                past_us: end_us.cast_signed(),
+                past_us: until_us.cast_signed(),
                 end_us,
+                until_us,
             });
         }
         film.hold_at_stations(&mut stations, stop, end_us);
@@ -204,6 +202,11 @@ impl Film {
 }
 
 impl Beat {
+    /// Whether so little motion leads up to the event that the picture has to wait for the reader to notice the line.
+    pub(in crate::director) fn is_sudden(&self, glance_us: u64) -> bool {
+        self.event.at.since_us(self.from.at) < glance_us
+    }
+
     /// How long the picture waits for the comparisons under this line.
     pub(in crate::director) fn comparing_us(&self) -> u64 {
         self.decisions.len() as u64 * COMPARISON_US
