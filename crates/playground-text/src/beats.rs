@@ -25,6 +25,9 @@ crate::texts! {
     restarts_without(who: List, things: List) = "{who} {who|restarts|restart} without {things}.", "{who} 重启，没落盘的{things}丢了。";
     restarts_without_vote(who: List) = "{who} {who|restarts|restart} with no record of {who|its vote|their votes}.",
         "{who} 重启，忘了自己投过票。";
+    restarts_without_uncounted_vote(who: List) =
+        "{who} {who|restarts|restart} without {who|its unsaved vote|their unsaved votes}, which nobody has counted.",
+        "{who} 重启，没落盘的选票丢了，好在它还没被计入。";
     restarts_in_older_term(who: List, term) = "{who} {who|restarts|restart}, back in term {term}.", "{who} 重启，退回了任期 {term}。";
     pauses(who: List) = "{who} {who|is|are} paused.", "{who} 暂停运行。";
     resumes(who: List) = "{who} {who|resumes|resume}.", "{who} 恢复运行。";
@@ -191,6 +194,25 @@ crate::texts! {
     takes_snapshot(who: List, index) = "{who} {who|takes|take} a snapshot up to entry {index}.", "{who} 生成快照，截至条目 {index}。";
     sends_snapshot(who: List, whom: List) = "{whom} {whom|is|are} too far behind, so {who} sends its snapshot.", "{whom} 落后太多，{who} 改发快照。";
     installs_snapshot(who: List, index) = "{who} {who|installs|install} the snapshot, up to entry {index}.", "{who} 安装快照，截至条目 {index}。";
+
+    // What the user has caused in free play.
+
+    queues(who: List, things: List) = "{who} is still waiting for a reply, so it queues its request for {things}.",
+        "{who} 还在等响应，对 {things} 的请求先排队。";
+    split_the_vote(who: List) = "{who} split the vote, so none of them has a majority.", "{who} 瓜分了选票，谁都不过半。";
+    keeps_failing(who: List, term) = "Elections keep failing, and now {who} {who|tries|try} in term {term}.",
+        "选举接连失败，{who} 又在任期 {term} 发起竞选。";
+    keeps_failing_out_of_reach(who: List) = "{who} cannot reach a majority, so {who|its|their} elections keep failing.",
+        "{who} 联系不上过半节点，选举一再失败。";
+    keeps_failing_in_step(who: List) = "Elections keep failing: {who} {who|times|time} out after the same fixed wait.",
+        "选举接连失败：{who} 又等了同样长的时间就超时。";
+    catches_up(who: List, whom: List) = "{who} {who|catches|catch} up: {whom} has sent the entries that {who|it|they} missed.",
+        "{who} 追上来了：{whom} 补发了缺少的条目。";
+    catches_up_without_snapshot(who: List, whom: List) =
+        "{who} {who|catches|catch} up without a snapshot, because {whom} has kept the entries.",
+        "{whom} 还留着条目，{who} 不用快照就追上了。";
+    snapshot_keeps_entries(who: List) = "{who} takes a snapshot, but keeps recent entries for servers that fall behind.",
+        "{who} 生成快照，但留下最近的条目，供落后的节点补齐。";
 
     // Violated guarantees.
 

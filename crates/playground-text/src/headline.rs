@@ -41,8 +41,8 @@ crate::texts! {
         "条目已被压缩，{leader:name} 改向 {to:name} 发送快照。";
     has_snapshot(server, index) = "{server:name} has a snapshot of its state up to entry {index}.",
         "{server:name} 已有截至条目 {index} 的状态快照。";
-    keeps_entries(server) = "{server:name} keeps the latest of those entries for servers that fall behind.",
-        "最近的条目还留在 {server:name} 的日志里，供落后的节点补齐。";
+    keeps_entries(server) = "Despite its snapshot, {server:name} keeps recent entries for servers that fall behind.",
+        "{server:name} 虽有快照，仍留着最近的条目，供落后的节点补齐。";
     reading(key: &str) = "A read of {key} is waiting for its answer.", "对 {key} 的读请求正在等待响应。";
     has_read(key: &str) = "The last read of {key} was answered. Reads add nothing to the log.",
         "最近一次对 {key} 的读请求已得到响应，读取不写日志。";

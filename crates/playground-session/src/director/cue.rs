@@ -15,6 +15,8 @@ pub struct Footage {
     pub cues: Vec<Cue>,
     /// In order. A trace has none.
     pub happenings: Vec<Happening>,
+    /// The [upshots](Happening::upshot) of those happenings that have one, in order.
+    pub upshots: Vec<Happening>,
     /// In the order in which they leave. A trace has none.
     pub flights: Vec<Flight>,
     /// In order. A trace has none.
@@ -85,6 +87,18 @@ impl Footage {
         Moment {
             step: self.from.step + self.step_times_us.partition_point(|&step_us| step_us <= us) as u64,
             at: Instant(us),
+        }
+    }
+
+    /// Puts the upshots in the place of their happenings.
+    pub(super) fn tell_upshots(&mut self) {
+        for upshot in self.upshots.drain(..) {
+            if let Ok(index) = self
+                .happenings
+                .binary_search_by_key(&upshot.moment, |happening| happening.moment)
+            {
+                self.happenings[index] = upshot;
+            }
         }
     }
 

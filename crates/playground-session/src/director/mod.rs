@@ -91,6 +91,9 @@ impl Director {
         }
 
         let mut footage = look_ahead(brief.stop.map(|stop| stop.at.0));
+        if !brief.is_passage {
+            footage.tell_upshots();
+        }
         self.cues.retain(|cue| cue.from_us <= now_us && cue.has_news());
         footage.cues.extend(self.cues.drain(..).rev().take(CUES_REMEMBERED));
         footage.cues.sort_by_key(|cue| cue.from_us);

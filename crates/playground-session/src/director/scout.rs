@@ -30,12 +30,18 @@ const LEADERLESS_STEPS_MAX: u64 = 5_000;
 pub(crate) struct UserActions {
     cues: Vec<Cue>,
     happenings: Vec<Happening>,
+    upshots: Vec<Happening>,
 }
 
 impl UserActions {
     /// Adds the step that has just been taken, and lets the narrator see it.
     pub(crate) fn add_step(&mut self, timeline: &Timeline, narrator: &mut Narrator) {
-        self.happenings.extend(narrator.happening(timeline));
+        let happening = narrator
+            .happening(timeline)
+            .or_else(|| Happening::of_queued_request(timeline));
+        self.upshots
+            .extend(happening.as_ref().and_then(|happening| happening.upshot(timeline)));
+        self.happenings.extend(happening);
         narrator.update(timeline);
         self.cues
             .extend(narrator.lines_of_step(timeline.world().steps()).map(cue_of));
@@ -64,6 +70,7 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
     }
 
     let mut happenings = actions.happenings;
+    let mut upshots = actions.upshots;
     let mut step_times_us = Vec::new();
     let mut decisions = Vec::new();
     let mut finder = GestureFinder::new(timeline);
@@ -90,6 +97,7 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
         let events = &events[events.partition_point(|event| event.step < copy.world().steps())..];
         scout.add_step(&copy, events, &narrator);
         finder.add_step(&copy, events, happening.as_ref());
+        upshots.extend(happening.as_ref().and_then(|happening| happening.upshot(&copy)));
         happenings.extend(happening);
     }
 
@@ -107,6 +115,7 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
     Footage {
         cues: scout.cues,
         happenings,
+        upshots,
         flights: scout.flights.into_values().collect(),
         gestures: finder.gestures,
         decisions,

@@ -74,6 +74,7 @@ pub(super) fn look_ahead(run: &PreparedRun, state: &State, now_us: u64, until_us
     Footage {
         cues,
         happenings: Vec::new(),
+        upshots: Vec::new(),
         flights: Vec::new(),
         gestures: Vec::new(),
         decisions: Vec::new(),

@@ -3,11 +3,12 @@
 //!
 //! The story has a line for each event, in the past tense. A happening differs in three ways. A step has at most one,
 //! because a picture cannot show half a step. Like ones can be joined, as in "S1 and S2 crash" (`joining`). And it is
-//! worded last, in the present tense (`words`).
+//! worded last, in the present tense (`words`). Free play tells some happenings by their `upshot`.
 //! [`Narrator::happening`](super::story::Narrator::happening) finds them.
 
 mod joining;
 mod links;
+mod upshot;
 mod words;
 
 use std::mem::discriminant;
@@ -47,7 +48,10 @@ pub enum What {
     /// `things` names the entries that the crash has destroyed.
     Restarts,
     RestartsEmpty,
-    RestartsWithoutVote,
+    /// The rule that a vote is saved before it is sent makes this harmless.
+    RestartsWithoutVote {
+        is_harmless: bool,
+    },
     RestartsInOlderTerm(u64),
     Pauses,
     Resumes,
@@ -176,6 +180,15 @@ pub enum What {
         index: u64,
     },
 
+    // Upshots, which only free play tells.
+    Queues,
+    SplitsVote,
+    CatchesUp {
+        /// Whether the leader's snapshot covers some of the entries.
+        from_kept_entries: bool,
+    },
+    SnapshotKeepsEntries,
+
     // Where a rule that is off makes a difference, and what comes of it.
     /// `things` names the entries that it deletes in the same step.
     Without(Rule, Deed),
@@ -206,6 +219,12 @@ pub enum Prelude {
     Transfer,
     /// There is nobody to ask.
     SoleVoter,
+    /// Several terms without a winner. This and the next two are upshots.
+    Failures,
+    /// The same, and the server cannot reach a majority.
+    FailuresOutOfReach,
+    /// The same, without random timeouts.
+    FailuresInStep,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -269,6 +288,7 @@ impl What {
             Answers(_) | Denies(Denial::LogBehind | Denial::ReportBehind) => Weight::TurningPoint,
             Denies(Denial::LeaderAlive | Denial::Caution) => Weight::TurningPoint,
             InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer | AdoptsTerm { .. } => Weight::TurningPoint,
+            SplitsVote | CatchesUp { .. } => Weight::TurningPoint,
             Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => Weight::Stage,
             Replicates | ConfirmsWrites | Retries | SendsSnapshot | IgnoresOutsider => Weight::Stage,
             ChecksLeadership | HoldsRead | UsesLease => Weight::Stage,
@@ -296,6 +316,8 @@ impl What {
                     | Writes
                     | Reads { .. }
                     | TakesSnapshot { is_ordered: true, .. }
+                    | SnapshotKeepsEntries
+                    | Queues
             )
     }
 
@@ -304,7 +326,7 @@ impl What {
         use What::*;
         let restarts = matches!(
             self,
-            Restarts | RestartsEmpty | RestartsWithoutVote | RestartsInOlderTerm(_)
+            Restarts | RestartsEmpty | RestartsWithoutVote { .. } | RestartsInOlderTerm(_)
         );
         restarts
             || matches!(

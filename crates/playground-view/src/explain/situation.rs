@@ -204,7 +204,8 @@ fn sound_leader_headline(situation: &Situation, leader: &Leader, layers: Layers)
     } else if let Some(absence) = absence {
         (
             absence,
-            errand
+            describe_kept_entries(situation)
+                .or(errand)
                 .or(detour)
                 .or_else(|| write.map(|write| describe_fate(write, layers))),
         )

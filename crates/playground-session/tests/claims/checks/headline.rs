@@ -204,7 +204,7 @@ fn has_snapshot(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![snapshot_index_matches]
 }
 
-/// "{server} keeps the latest of those entries for servers that fall behind."
+/// "Despite its snapshot, {server} keeps recent entries for servers that fall behind."
 ///
 /// The *reference server*, normally the leader, has the configuration that stands for the whole cluster.
 fn keeps_entries(oracle: &Oracle, claim: &Claim) -> Conditions {

@@ -11,6 +11,7 @@ mod facts;
 mod jury;
 mod number;
 mod scripts;
+mod upshots;
 
 use playground_session::model::Layers;
 use playground_session::model::first_steps::INSTRUCTIONS;
@@ -35,6 +36,7 @@ fn every_line_is_true_and_every_argument_is_checked() {
     for script in cases::RARE {
         cases::read(script, &mut jury);
     }
+    upshots::play(&mut jury);
     heal_early(&mut jury);
     change_the_past(&mut jury);
     for seed in seeds() {

@@ -79,6 +79,7 @@ fn listable_parts(what: &What) -> &'static [Part] {
         HearsHeartbeat | IgnoresOutsider | IgnoresOldMessage { .. } => &[Who],
         Overwrites | RejectsOldLeader { .. } | RejectsGap { .. } | RejectsConflict { .. } => &[Who],
         LearnsRemoval | TakesSnapshot { .. } | InstallsSnapshot { .. } => &[Who],
+        CatchesUp { .. } => &[Who],
         Without(rule, Deed::Campaigns | Deed::Other) if binds_followers(*rule) => &[Who],
         _ => &[],
     }

@@ -34,7 +34,8 @@ impl Happening {
             What::Restarts if things.is_empty() => words::restarts(who),
             What::Restarts => words::restarts_without(who, things),
             What::RestartsEmpty => words::restarts_empty(who),
-            What::RestartsWithoutVote => words::restarts_without_vote(who),
+            What::RestartsWithoutVote { is_harmless: true } => words::restarts_without_uncounted_vote(who),
+            What::RestartsWithoutVote { is_harmless: false } => words::restarts_without_vote(who),
             What::RestartsInOlderTerm(term) => words::restarts_in_older_term(who, term),
             What::Pauses => words::pauses(who),
             What::Resumes => words::resumes(who),
@@ -90,6 +91,9 @@ impl Happening {
                 Prelude::PreVote => words::campaigns_after_pre_vote(who),
                 Prelude::Transfer => words::takes_over(who),
                 Prelude::SoleVoter => words::campaigns_alone(who),
+                Prelude::Failures => words::keeps_failing(who, term),
+                Prelude::FailuresOutOfReach => words::keeps_failing_out_of_reach(who),
+                Prelude::FailuresInStep => words::keeps_failing_in_step(who),
             },
             What::AsksForPreVotes => words::asks_for_pre_votes(who),
             What::WaitsToCampaign { term } => words::waits_to_campaign(who, term),
@@ -144,6 +148,16 @@ impl Happening {
             What::TakesSnapshot { index, .. } => words::takes_snapshot(who, index),
             What::SendsSnapshot => words::sends_snapshot(who, whom),
             What::InstallsSnapshot { index } => words::installs_snapshot(who, index),
+
+            What::Queues => words::queues(who, things),
+            What::SplitsVote => words::split_the_vote(who),
+            What::CatchesUp {
+                from_kept_entries: false,
+            } => words::catches_up(who, whom),
+            What::CatchesUp {
+                from_kept_entries: true,
+            } => words::catches_up_without_snapshot(who, whom),
+            What::SnapshotKeepsEntries => words::snapshot_keeps_entries(who),
 
             What::Without(rule, deed) if things.is_empty() => words::rule_is_off(misdeed(rule, deed, who, whom)),
             What::Without(rule, deed) => words::and_deletes(words::rule_is_off(misdeed(rule, deed, who, whom)), things),

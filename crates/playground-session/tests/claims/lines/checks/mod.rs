@@ -11,6 +11,7 @@ mod network;
 mod replication;
 mod rule_off;
 mod servers;
+mod upshots;
 
 use playground_text::{Lang, Text, controls, story};
 
@@ -28,6 +29,7 @@ pub(super) fn all() -> impl Iterator<Item = (Kind, Check)> {
         ("beats", clients::CHECKS),
         ("beats", elections::CHECKS),
         ("beats", replication::CHECKS),
+        ("beats", upshots::CHECKS),
         ("beats", rule_off::VIOLATIONS),
         ("beats", rule_off::MISDEEDS),
         ("headline", servers::SETTINGS),

@@ -1,0 +1,149 @@
+//! The *upshot* of a happening is what it means in the light of earlier ones, such as a vote that has split. Free play
+//! tells it instead of the happening, because there is no caption to explain what the user has caused.
+
+use playground_model::{Actor, label};
+use playground_text::story;
+use raft_core::{Node, NodeId, Reason, Rule, Term};
+use raft_sim::{Command, EventKind, MilestoneKind, Timeline};
+
+use super::{Deed, Denial, Happening, Prelude, What};
+use crate::majorities::{can_answer, reach};
+use crate::queries::past_commands;
+
+/// Elections keep failing once this many terms in a row have had no winner.
+const FAILED_TERMS: u64 = 2;
+/// A server has just returned for this many of the longest election timeouts.
+const RETURN_TIMEOUTS: u64 = 3;
+
+impl Happening {
+    /// Call this just after the happening's step.
+    pub fn upshot(&self, timeline: &Timeline) -> Option<Happening> {
+        let (&[Actor::Server(server)], None) = (&self.who[..], self.violates) else {
+            return None;
+        };
+        let node = timeline.world().node_of(NodeId(server))?;
+        let what = match self.what {
+            What::Denies(Denial::AlreadyVoted | Denial::Rival) => {
+                return Some(Happening {
+                    what: What::SplitsVote,
+                    who: rivals_in_split_vote(node.current_term(), timeline)?,
+                    whom: Vec::new(),
+                    ..self.clone()
+                });
+            }
+            What::Campaigns {
+                after: Prelude::Timeout | Prelude::FailedElection | Prelude::Wait,
+                ..
+            }
+            | What::Without(Rule::RandomizedTimeouts, Deed::Campaigns) => {
+                let after = if !reach(timeline.world(), node).is_met() {
+                    Prelude::FailuresOutOfReach
+                } else if matches!(self.what, What::Without(..)) {
+                    Prelude::FailuresInStep
+                } else {
+                    Prelude::Failures
+                };
+                let Term(term) = node.candidate_state().map(|_| node.current_term())?;
+                follows_failures(term, timeline).then_some(What::Campaigns { term, after })?
+            }
+            What::Appends(_) | What::Applies => return self.catching_up(node.id(), timeline),
+            What::TakesSnapshot {
+                index,
+                is_ordered: true,
+            } if node.log().base().index.0 < index => What::SnapshotKeepsEntries,
+            _ => return None,
+        };
+        Some(Happening { what, ..self.clone() })
+    }
+
+    /// The user's request that has just joined a client's queue. It shows nothing yet, but no click goes unanswered.
+    pub fn of_queued_request(timeline: &Timeline) -> Option<Happening> {
+        let (_, Command::Ask { client, operation, .. }) = past_commands(timeline).last()? else {
+            return None;
+        };
+        timeline.world().has_queued(*client).then(|| Happening {
+            what: What::Queues,
+            who: vec![Actor::Client(client.0)],
+            whom: Vec::new(),
+            things: vec![story::entry(label::brief(&label::operation(operation)).into())],
+            entries: Vec::new(),
+            violates: None,
+            moment: timeline.moment(),
+            message: None,
+        })
+    }
+
+    /// Whether a server that has just returned gets the last of the entries that were committed without it.
+    fn catching_up(&self, server: NodeId, timeline: &Timeline) -> Option<Happening> {
+        let events = timeline.events().iter().rev();
+        let mut own = events
+            .filter(|event| event.step <= self.moment.step)
+            .take_while(|event| event.step == self.moment.step);
+        let (leader, first, last) = own.find_map(|event| match event.kind {
+            EventKind::Because(Reason::EntriesAccepted {
+                from,
+                matched,
+                appended,
+                ..
+            }) => Some((from, matched.0 + 1 - appended, matched.0)),
+            _ => None,
+        })?;
+        let leader = timeline
+            .world()
+            .node_of(leader)
+            .filter(|node| node.leader_state().is_some())?;
+        let has_caught_up = (first..=last).contains(&leader.commit_index().0) && has_just_returned(server, timeline);
+        has_caught_up.then(|| Happening {
+            what: What::CatchesUp {
+                from_kept_entries: first <= leader.snapshot().last.index.0,
+            },
+            whom: vec![Actor::Server(leader.id().0)],
+            things: Vec::new(),
+            ..self.clone()
+        })
+    }
+}
+
+/// The candidates of a term, if each could reach a majority, but everyone it reaches has voted and too few for it.
+fn rivals_in_split_vote(term: Term, timeline: &Timeline) -> Option<Vec<Actor>> {
+    let world = timeline.world();
+    let in_term = || world.running_nodes().filter(|node| node.current_term() == term);
+    let vote_of = |voter: NodeId| in_term().find(|node| node.id() == voter).and_then(Node::voted_for);
+    let is_blocked = |candidate: &Node<_>| {
+        // A server that is down may have voted before it crashed.
+        let could_win = candidate.configuration().is_quorum(world.rules(), |voter| {
+            let is_counted = candidate
+                .candidate_state()
+                .is_some_and(|state| state.votes.get(voter) == Some(&true));
+            is_counted || vote_of(voter).map_or(can_answer(world, candidate.id(), voter), |vote| vote == candidate.id())
+        });
+        reach(world, candidate).is_met() && !could_win
+    };
+    let candidates: Vec<_> = in_term().filter(|node| node.candidate_state().is_some()).collect();
+    let is_split = candidates.len() > 1 && !has_winner(term.0, timeline) && candidates.iter().copied().all(is_blocked);
+    is_split.then(|| candidates.iter().map(|node| Actor::Server(node.id().0)).collect())
+}
+
+fn follows_failures(term: u64, timeline: &Timeline) -> bool {
+    let disks = &timeline.world().config().initial_disks;
+    let first_term = disks.iter().map(|disk| disk.term.0).max().unwrap_or(0) + 1;
+    term >= first_term + FAILED_TERMS && !(term - FAILED_TERMS..term).any(|term| has_winner(term, timeline))
+}
+
+fn has_winner(term: u64, timeline: &Timeline) -> bool {
+    let mut milestones = timeline.milestones().iter().rev();
+    milestones
+        .any(|milestone| milestone.kind == MilestoneKind::Elected(Term(term)) && milestone.moment <= timeline.moment())
+}
+
+fn has_just_returned(server: NodeId, timeline: &Timeline) -> bool {
+    let world = timeline.world();
+    let recent_us = RETURN_TIMEOUTS * world.settings().election_timeout_us_max;
+    let commands = past_commands(timeline).iter().rev();
+    let mut recent = commands.take_while(|(moment, _)| world.now().since_us(moment.at) <= recent_us);
+    recent.any(|(_, command)| match *command {
+        Command::Restart { server: to } | Command::Resume { server: to } | Command::Heal { to, .. } => to == server,
+        Command::HealAll => true,
+        _ => false,
+    })
+}
