@@ -7,7 +7,8 @@
 //! 5. `timing` slows the motion under each line of a passage to the time that the line takes to read.
 //! 6. `film` adds the lines, the rests and the gestures to the pace.
 //!
-//! A *passage* is the way to an example's stop or to a goal of the embedding page. Everything else is *free play*.
+//! A *passage* is the way to an example's stop or to a goal of the embedding page. Everything else is *free play*,
+//! which `haste` speeds up while the user acts quickly.
 //! Real time is in seconds unless a name says otherwise, and cluster time is in microseconds.
 
 mod attention;
@@ -16,6 +17,7 @@ mod cue;
 mod film;
 mod flights;
 mod gesture;
+mod haste;
 mod pace;
 mod reading_time;
 pub(crate) mod scout;
@@ -30,6 +32,7 @@ pub use cue::{Cue, Footage, Sight};
 pub(crate) use film::Film;
 pub use film::Position;
 pub use flights::Flight;
+pub(crate) use haste::Haste;
 pub use reading_time::reading_us;
 pub(crate) use timing::{film_of, tell};
 
@@ -56,6 +59,19 @@ pub(crate) struct Brief {
     pub(crate) thinking_speed: Option<f64>,
     /// The cluster time per second, if the reader has chosen a constant speed.
     pub(crate) constant_speed: Option<f64>,
+    /// See [`Haste::factor`].
+    pub(crate) haste: Option<f64>,
+}
+
+impl Brief {
+    /// Shortens the demands for a user who acts quickly.
+    fn hasten(&self, demands: &mut [Demand], footage: &Footage) {
+        let Some(haste) = self.haste else { return };
+        for demand in demands {
+            let hasty = Demand::at_speed(demand.from_us, demand.to_us, haste * footage.calm_speed);
+            demand.seconds = (demand.seconds / haste).min(hasty.seconds);
+        }
+    }
 }
 
 /// Plays the films that never wait for a line: free play, and anything at a constant speed. It plans another whenever
@@ -122,6 +138,7 @@ impl Director {
                 let to_us = stop.at.0;
                 let mut demands = Attention::until_stop(footage, brief.layers, &[]).demands_until_stop(from_us, to_us);
                 demands.extend(glimpses);
+                brief.hasten(&mut demands, footage);
                 let limit = Demand {
                     from_us,
                     to_us,
@@ -166,6 +183,7 @@ fn open_ended_pace(footage: &Footage, brief: Brief, mut demands: Vec<Demand>, sp
     // The plan goes on for another second, so that a frame does not run past its end.
     let to_us = footage.end_us + footage.calm_speed.ceil() as u64;
     demands.extend(attention.open_ended_demands(from_us, to_us, brief.thinking_speed));
+    brief.hasten(&mut demands, footage);
     (
         Pace::new(&demands, from_us, to_us, speed),
         review_us.unwrap_or(halfway_us).max(from_us + 1),

@@ -128,8 +128,13 @@ pub(crate) fn look_ahead(timeline: &Timeline, actions: UserActions, until_us: Op
         step_times_us,
         end_us,
         glance_us: GLANCE_US,
-        calm_speed: settings.heartbeat_interval_us as f64 / BEAT_SECONDS,
+        calm_speed: calm_speed(world),
     }
+}
+
+/// The cluster time per second at which a quiet cluster plays.
+pub(crate) fn calm_speed(world: &World) -> f64 {
+    world.settings().heartbeat_interval_us as f64 / BEAT_SECONDS
 }
 
 #[derive(Default)]

@@ -40,6 +40,9 @@ impl Session {
         }
         if changes_cluster {
             self.end_empty_experiment();
+            if self.bench.undo_stack.just_recorded().is_some() {
+                self.bench.playhead.note_action();
+            }
         }
         if let Some(before) = before {
             self.guide_after(&before);

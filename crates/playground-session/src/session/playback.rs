@@ -6,7 +6,7 @@
 use playground_model::Action;
 
 use super::speed::{self, PACED_MILLI, SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX};
-use crate::director::{Director, Position};
+use crate::director::{Director, Haste, Position};
 
 /// The most real time that one frame can catch up on. A longer gap means that the page was hidden or too slow.
 const CATCH_UP_US_MAX: u64 = 250_000;
@@ -19,6 +19,7 @@ pub(crate) struct Playback {
     slowdown_milli_min: u64,
     is_paced: bool,
     pub(crate) director: Director,
+    pub(crate) haste: Haste,
     /// Real time left over that does not yet add up to a simulated microsecond, in thousandths of a microsecond.
     remainder_milli: u64,
 }
@@ -39,6 +40,7 @@ impl Playback {
             slowdown_milli: SLOWDOWN_MILLI_DEFAULT,
             is_paced: true,
             director: Director::default(),
+            haste: Haste::default(),
             slowdown_milli_min,
             remainder_milli: 0,
         }
@@ -53,6 +55,7 @@ impl Playback {
     }
 
     pub(crate) fn pause(&mut self) {
+        self.haste = Haste::default();
         if self.is_playing() {
             self.state = PlayState::Paused;
         }

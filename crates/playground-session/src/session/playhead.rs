@@ -170,6 +170,12 @@ impl Playhead {
         self.playback.director.prepare(now_us, brief, outline, look_ahead);
     }
 
+    /// Call this when the user has changed the cluster, so that playback can keep up with them.
+    pub(crate) fn note_action(&mut self) {
+        let calm_speed = scout::calm_speed(self.world());
+        self.playback.haste.note_action(self.now_us(), calm_speed);
+    }
+
     /// The position to play to after a frame.
     pub(crate) fn frame_end(&mut self, elapsed_us: u64) -> Position {
         self.user_actions = UserActions::default();

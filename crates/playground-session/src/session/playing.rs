@@ -28,6 +28,7 @@ impl Session {
         let shown_before = (self.subtitle(), self.staging());
         let steps_before = self.world().steps();
         let span_us_before = self.bench.playhead.span_us();
+        self.bench.playhead.playback.haste.advance(elapsed_us);
         self.play_frame(elapsed_us);
 
         self.in_example(ActiveExample::check_goals);
@@ -142,14 +143,28 @@ impl Session {
         ];
         let other_stops = other_stops.into_iter().flatten().filter(|&stop| stop > now);
         let stop = other_stops.chain(passage_stop).min();
+        let playback = &self.bench.playhead.playback;
+        let keeps_pace = attempt.is_some() || !playback.is_paced();
         Brief {
             layers: self.watched_layers,
             locale: self.locale,
             stop,
             is_passage: stop.is_some() && stop == passage_stop,
             thinking_speed: attempt.map(PuzzleAttempt::thinking_speed),
-            constant_speed: self.bench.playhead.playback.constant_speed(),
+            constant_speed: playback.constant_speed(),
+            haste: if keeps_pace {
+                None
+            } else {
+                playback.haste.factor(self.has_backlog())
+            },
         }
+    }
+
+    /// Whether the user's requests are queued up, and there is a leader to take them.
+    fn has_backlog(&self) -> bool {
+        let mut clients = self.world().clients().iter();
+        clients.any(|client| client.queued() > 0 && self.timeline().is_own(client.id()))
+            && self.world().leader().is_some()
     }
 
     /// The caption to which an example is running.

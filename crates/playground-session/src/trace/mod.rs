@@ -319,6 +319,7 @@ impl Player for Viewer {
                 is_passage: false,
                 thinking_speed: None,
                 constant_speed: None,
+                haste: None,
             };
             let look_ahead =
                 |until_us| cues::look_ahead(&self.runs[self.run_index], &self.state, self.now_us, until_us);

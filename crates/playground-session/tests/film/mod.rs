@@ -4,6 +4,7 @@
 mod causes;
 mod comparisons;
 mod first_steps;
+mod impatient;
 mod lines;
 mod passages;
 mod random_faults;
@@ -282,7 +283,7 @@ fn random_clicks_are_narrated_and_do_not_change_with_the_pace() {
                 continue;
             }
             assert!(session.scene().subtitle.is_some(), "{seed} {click}");
-            let viewing = watch(&mut session, |_, seconds| seconds > (2 + random / 64 % 8) as f64);
+            let viewing = watch(&mut session, |_, seconds| seconds > (3 + random / 64 % 7) as f64);
             assert_eq!(faults(&viewing), [""; 0], "{seed} {click}: {viewing:?}");
             let mut seen: HashSet<_> = viewing.begun.iter().map(discriminant).collect();
             for &(kind, seconds) in &viewing.flights {
