@@ -197,7 +197,7 @@ crate::texts! {
 
     // What the user has caused in free play.
 
-    queues(who: List, things: List) = "{who} is still waiting for a reply, so it queues its request for {things}.",
+    queues(who: List, things: List) = "{who} is still waiting for a reply, so its request {things} is queued.",
         "{who} 还在等响应，对 {things} 的请求先排队。";
     split_the_vote(who: List) = "{who} split the vote, so none of them has a majority.", "{who} 瓜分了选票，谁都不过半。";
     keeps_failing(who: List, term) = "Elections keep failing, and now {who} {who|tries|try} in term {term}.",
@@ -206,7 +206,7 @@ crate::texts! {
         "{who} 联系不上过半节点，选举一再失败。";
     keeps_failing_in_step(who: List) = "Elections keep failing: {who} {who|times|time} out after the same fixed wait.",
         "选举接连失败：{who} 又等了同样长的时间就超时。";
-    catches_up(who: List, whom: List) = "{who} {who|catches|catch} up: {whom} has sent the entries that {who|it|they} missed.",
+    catches_up(who: List, whom: List) = "{who} {who|catches|catch} up on the missed entries from {whom}.",
         "{who} 追上来了：{whom} 补发了缺少的条目。";
     catches_up_without_snapshot(who: List, whom: List) =
         "{who} {who|catches|catch} up without a snapshot, because {whom} has kept the entries.",

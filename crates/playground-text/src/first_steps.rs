@@ -62,14 +62,14 @@ crate::texts! {
         "{old:name} 遇到更高的任期就退位了，日志以 {new:name} 的为准。";
     retried(write: &str, leader) = "{write} was never confirmed, so its client retried, and {leader:name} committed it as a new entry.",
         "{write} 一直没得到确认，客户端便重试，{leader:name} 把它作为新条目提交了。";
-    gone_back = "You have gone back in time. Whatever you do now, what came later is kept.",
-        "你回到了过去。无论现在做什么，之后发生的事都会保留。";
+    gone_back = "You have gone back in time. Acting now starts a new branch, and the old one is kept.",
+        "你回到了过去。现在操作会开出新的分支，原来的历史仍然保留。";
     stuck_apart = "No side has a majority, so Raft commits nothing new. Heal the network to go on.",
         "哪一侧都不过半，Raft 无法提交新的写入。恢复网络才能继续。";
     stuck_down = "Without a majority, Raft commits nothing new. Restart servers to go on.",
         "运行的节点不过半，Raft 无法提交新的写入。重启节点才能继续。";
     goes_on(leader, reached, voters) = "The cluster keeps working, because {leader:name} has a majority: {reached} of {voters}.",
-        "集群照常工作：{leader:name} 一方仍然过半，{voters} 个中有 {reached} 个。";
+        "集群照常工作：{leader:name} 仍能联系上过半节点（{reached}/{voters}）。";
     branched(new, old) = "This is branch {new}. The earlier history is kept as branch {old}.",
         "现在是分支 {new}，原来的历史保留在分支 {old}。";
     // The end.

@@ -141,7 +141,7 @@ crate::texts! {
     client_waits_for(client, request: &str) = "C{client} awaits {request}", "C{client} 等待 {request}";
     client_waits(client) = "C{client} waits", "C{client} 等待中";
     /// A client sends one request at a time, and the others wait in its queue.
-    client_queue(client, queued) = "C{client}: {queued} queued", "C{client}：{queued} 个排队";
+    client_queue(client, queued) = "C{client}: {queued} queued", "C{client}：{queued} 个排队中";
     client_queue_in_short(client, queued) = "C{client} +{queued}", "C{client} +{queued}";
     client_overlapped(client, write: &str) = "C{client} overlapped {write}", "C{client} 与 {write} 并发";
     client_concurrent(client) = "C{client} overlapped", "C{client} 并发读";

@@ -106,7 +106,7 @@ impl Film {
                 if is_weightier && last.from_us >= 0 {
                     from_us = from_us.max(last.from_us);
                     lines.pop();
-                } else if beat.weight == Weight::TurningPoint && from_us >= last.from_us {
+                } else if beat.weight == Weight::TurningPoint && from_us + GLIMPSE_US.cast_signed() >= last.from_us {
                     from_us = last.from_us + GLIMPSE_US.cast_signed();
                 } else {
                     continue;
@@ -212,7 +212,7 @@ impl Film {
         self.lines.iter().map(|line| &line.beat.text)
     }
 
-    /// For a film that takes over at `real_us`: the line on screen, and one that is waiting for it to be read.
+    /// For a film that takes over at `real_us`: the line on screen, and those that are waiting for it to be read.
     pub(super) fn lines_to_carry(&self, real_us: u64) -> Vec<Line> {
         let Some(current) = self.line_index(real_us) else {
             return Vec::new();

@@ -2,7 +2,9 @@
 
 use playground_model::Subtitle;
 use playground_model::example::Outline;
-use raft_sim::{Instant, Moment};
+use playground_view::queries::is_down;
+use playground_view::situation::situation_at;
+use raft_sim::{Client, Instant, Moment};
 
 use super::Session;
 use super::example::{ActiveExample, PuzzleAttempt};
@@ -160,11 +162,14 @@ impl Session {
         }
     }
 
-    /// Whether the user's requests are queued up, and there is a leader to take them.
+    /// Whether a leader could commit the user's requests, but they are queued up or were sent to a crashed server.
     fn has_backlog(&self) -> bool {
+        let is_held_up = |client: &Client| {
+            client.queued() > 0 || client.call().is_some_and(|call| is_down(self.world(), call.asked))
+        };
         let mut clients = self.world().clients().iter();
-        clients.any(|client| client.queued() > 0 && self.timeline().is_own(client.id()))
-            && self.world().leader().is_some()
+        clients.any(|client| self.timeline().is_own(client.id()) && is_held_up(client))
+            && situation_at(self.timeline()).sound_leader().is_some()
     }
 
     /// The caption to which an example is running.

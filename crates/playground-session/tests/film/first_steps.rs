@@ -8,6 +8,7 @@ use playground_session::session::{Action, Change, Command, NodeId, Player, Rule,
 use playground_text::{Lang, first_steps as words};
 use raft_core::{Index, Payload};
 
+use super::lines::is_on_time;
 use super::viewer::watch;
 use super::{faults, watch_after};
 use crate::controls::Controls;
@@ -59,6 +60,9 @@ fn check(session: &mut Session, action: Action, expected: &str) {
     assert!(conclusion.contains(expected), "{conclusion}");
     assert!((1..=8).contains(&viewing.lines.len()), "{:?}", viewing.lines);
     assert_eq!(faults(&viewing), [""; 0]);
+    for line in &viewing.lines {
+        assert!(is_on_time(line, session.timeline()), "{line:?}");
+    }
     assert_eq!(session.take_wait(), None);
 }
 

@@ -238,3 +238,29 @@ fn the_pace_is_calm_again_once_the_visitor_rests() {
         "{viewing:?}"
     );
 }
+
+#[test]
+fn a_queue_that_cannot_drain_does_not_keep_the_haste() {
+    let visitor = &mut Visitor::new(Setting::FreePlay, 0);
+    visitor.session.perform("crash every follower").unwrap();
+    (0..6).for_each(|_| visitor.click(Action::WriteNext));
+    let from_us = visitor.session.now_us();
+    (0..2_000 / FRAME_MS).for_each(|_| visitor.play_frame());
+    assert!(visitor.session.now_us() - from_us < 80_000);
+}
+
+#[test]
+fn a_puzzle_keeps_its_pace() {
+    let [calm, quick] = [false, true].map(|is_quick| {
+        let mut session = at_stop("next-in-line", 0);
+        session.update(Action::Play);
+        for server in [2, 3] {
+            if is_quick || server == 2 {
+                session.update(Action::Toggle { server });
+            }
+            (0..40).for_each(|_| session.tick(FRAME_MS * 1_000));
+        }
+        (session.now_us(), session.recorded().0.commands.len())
+    });
+    assert!(quick.1 > calm.1 && quick.0 <= calm.0, "{quick:?} {calm:?}");
+}

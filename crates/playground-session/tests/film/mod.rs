@@ -164,6 +164,7 @@ fn every_step_of_every_example_can_be_followed() {
     let (still_share, untold_share) = (still / seconds, untold / (seconds - still));
     println!("of {seconds:.0} s, {still_share:.2} is still; of the motion, {untold_share:.2} has no current line");
     assert!(problems.is_empty(), "{problems:#?}");
+    assert!(seconds / (steps.len() as f64) < 12.0, "the films have got longer");
     assert!(still_share < 0.3 && untold_share < 0.2);
     assert!(percentile(&line_counts, 90) <= 7.0 && percentile(&words, 90) <= 13.0);
     assert!((0.9..1.6).contains(&percentile(&flights, 50)));
@@ -267,6 +268,7 @@ fn retries_do_not_drag_out_the_wait_for_an_election() {
 fn random_clicks_are_narrated_and_do_not_change_with_the_pace() {
     for seed in 0..20 {
         let mut session = quiet_cluster(seed);
+        let mut is_hurried = false;
         for click in 0..8 {
             // The history's hash serves as a seeded random number.
             let random = session.trace_hash();
@@ -283,16 +285,18 @@ fn random_clicks_are_narrated_and_do_not_change_with_the_pace() {
                 continue;
             }
             assert!(session.scene().subtitle.is_some(), "{seed} {click}");
-            let viewing = watch(&mut session, |_, seconds| seconds > (3 + random / 64 % 7) as f64);
+            let pause_seconds = 2 + random / 64 % 8;
+            let viewing = watch(&mut session, |_, seconds| seconds > pause_seconds as f64);
             assert_eq!(faults(&viewing), [""; 0], "{seed} {click}: {viewing:?}");
             let mut seen: HashSet<_> = viewing.begun.iter().map(discriminant).collect();
             for &(kind, seconds) in &viewing.flights {
                 let is_first = seen.insert(discriminant(&kind));
                 assert!(
-                    !is_first || seconds >= 0.45,
+                    !is_first || is_hurried || seconds >= 0.45,
                     "{seed} {click}: the first {kind:?} takes {seconds:.2} s"
                 );
             }
+            is_hurried = pause_seconds < 3;
         }
         let (replayed, _) = Session::with_code(&session.code()).unwrap();
         assert_eq!(replayed.trace_hash(), session.trace_hash());

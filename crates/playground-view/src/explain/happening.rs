@@ -89,6 +89,8 @@ pub enum What {
 
     // Clients.
     Writes,
+    /// The user's request has to wait for an earlier one.
+    Queues,
     /// A whole routine write in one line.
     WritesAndCommits,
     /// The same, from the write's arrival at the leader.
@@ -181,7 +183,6 @@ pub enum What {
     },
 
     // Upshots, which only free play tells.
-    Queues,
     SplitsVote,
     CatchesUp {
         /// Whether the leader's snapshot covers some of the entries.

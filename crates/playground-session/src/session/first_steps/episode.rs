@@ -8,7 +8,6 @@ use std::rc::Rc;
 use playground_model::situation::{Fate, Shortage, Situation, Write};
 use playground_text::{Text, first_steps as words, headline, story};
 use playground_view::situation::situation_at;
-use raft_core::{Index, NodeId, Term};
 use raft_sim::{Command, MilestoneKind, Moment, Timeline};
 
 use super::facts::{
@@ -179,7 +178,7 @@ impl Goal {
                 (new != crashed).then(|| words::replaced(crashed, new))
             }
             Goal::Commit | Goal::Retry(_) if !is_answered || !is_commit_known(situation, timeline) => None,
-            Goal::Commit => conclude_commit(situation, timeline),
+            Goal::Commit => conclude_commit(situation),
             Goal::Retry(write) => Some(words::retried(write, situation.sound_leader()?.server)),
             Goal::Split => conclude_split(situation),
             Goal::Repair { old, committed, .. } => {
@@ -217,23 +216,9 @@ fn conclude_outcome(situation: &Situation, timeline: &Timeline) -> Option<Text> 
     }
 }
 
-fn conclude_commit(situation: &Situation, timeline: &Timeline) -> Option<Text> {
+fn conclude_commit(situation: &Situation) -> Option<Text> {
     let write = situation.writes.last()?;
-    // A server that has crashed with its copy may have been part of the majority.
-    let has_missed_it = |&server: &u64| match write.fate {
-        Fate::Committed {
-            entry: Some((index, term)),
-            ..
-        } => !timeline.world().has_on_disk(NodeId(server), Index(index), Term(term)),
-        _ => false,
-    };
-    let absent: Vec<Text> = situation
-        .down
-        .iter()
-        .copied()
-        .filter(has_missed_it)
-        .map(story::server)
-        .collect();
+    let absent: Vec<Text> = situation.down.iter().copied().map(story::server).collect();
     Some(if absent.is_empty() {
         words::committed(&write.label)
     } else {

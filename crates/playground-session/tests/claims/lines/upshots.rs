@@ -12,7 +12,7 @@ type Case = (&'static [(&'static str, u64)], &'static [&'static str]);
 const CASES: &[Case] = &[
     (
         &[("write y=2 by c1 to S1", 400), ("write z=3 by c1 to S1", 400)],
-        &["C1 is still waiting for a reply, so it queues its request for z=3."],
+        &["C1 is still waiting for a reply, so its request z=3 is queued."],
     ),
     (
         &[("crash S1", 0), ("time out S2, S3, S4, S5", 3_000)],
@@ -49,7 +49,7 @@ const CASES: &[Case] = &[
             ("write y=2 to the leader", 8_000),
             ("restart S1", 8_000),
         ],
-        &["S1 restarts.", "S1 catches up: "],
+        &["S1 restarts.", "S1 catches up on"],
     ),
     (
         &[

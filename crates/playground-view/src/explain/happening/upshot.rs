@@ -4,7 +4,7 @@
 use playground_model::{Actor, label};
 use playground_text::story;
 use raft_core::{Node, NodeId, Reason, Rule, Term};
-use raft_sim::{Command, EventKind, MilestoneKind, Timeline};
+use raft_sim::{Command, EventKind, Milestone, MilestoneKind, Timeline};
 
 use super::{Deed, Denial, Happening, Prelude, What};
 use crate::majorities::{can_answer, reach};
@@ -44,7 +44,7 @@ impl Happening {
                     Prelude::Failures
                 };
                 let Term(term) = node.candidate_state().map(|_| node.current_term())?;
-                follows_failures(term, timeline).then_some(What::Campaigns { term, after })?
+                follows_failures(node.id(), term, timeline).then_some(What::Campaigns { term, after })?
             }
             What::Appends(_) | What::Applies => return self.catching_up(node.id(), timeline),
             What::TakesSnapshot {
@@ -92,7 +92,7 @@ impl Happening {
             .world()
             .node_of(leader)
             .filter(|node| node.leader_state().is_some())?;
-        let has_caught_up = (first..=last).contains(&leader.commit_index().0) && has_just_returned(server, timeline);
+        let has_caught_up = (first..=last).contains(&leader.commit_index().0) && has_missed(server, first, timeline);
         has_caught_up.then(|| Happening {
             what: What::CatchesUp {
                 from_kept_entries: first <= leader.snapshot().last.index.0,
@@ -108,14 +108,18 @@ impl Happening {
 fn rivals_in_split_vote(term: Term, timeline: &Timeline) -> Option<Vec<Actor>> {
     let world = timeline.world();
     let in_term = || world.running_nodes().filter(|node| node.current_term() == term);
-    let vote_of = |voter: NodeId| in_term().find(|node| node.id() == voter).and_then(Node::voted_for);
+    // A server that is down may have voted before it crashed.
+    let vote_of = |voter: NodeId| {
+        let server = world.server(voter)?;
+        let saved = server.disk().stable().hard_state;
+        let (its_term, vote) = server.node().map_or((saved.current_term, saved.voted_for), |node| {
+            (node.current_term(), node.voted_for())
+        });
+        vote.filter(|_| its_term == term)
+    };
     let is_blocked = |candidate: &Node<_>| {
-        // A server that is down may have voted before it crashed.
         let could_win = candidate.configuration().is_quorum(world.rules(), |voter| {
-            let is_counted = candidate
-                .candidate_state()
-                .is_some_and(|state| state.votes.get(voter) == Some(&true));
-            is_counted || vote_of(voter).map_or(can_answer(world, candidate.id(), voter), |vote| vote == candidate.id())
+            vote_of(voter).map_or(can_answer(world, candidate.id(), voter), |vote| vote == candidate.id())
         });
         reach(world, candidate).is_met() && !could_win
     };
@@ -124,26 +128,42 @@ fn rivals_in_split_vote(term: Term, timeline: &Timeline) -> Option<Vec<Actor>> {
     is_split.then(|| candidates.iter().map(|node| Actor::Server(node.id().0)).collect())
 }
 
-fn follows_failures(term: u64, timeline: &Timeline) -> bool {
-    let disks = &timeline.world().config().initial_disks;
-    let first_term = disks.iter().map(|disk| disk.term.0).max().unwrap_or(0) + 1;
-    term >= first_term + FAILED_TERMS && !(term - FAILED_TERMS..term).any(|term| has_winner(term, timeline))
+/// Whether a server has been through the terms just before `term`, and none of them has had a winner.
+fn follows_failures(server: NodeId, term: u64, timeline: &Timeline) -> bool {
+    let has_failed = |term: u64| {
+        let entries = [
+            MilestoneKind::BecameCandidate(Term(term)),
+            MilestoneKind::BecameFollower(Term(term)),
+        ];
+        let mut own = past_milestones(timeline).filter(|milestone| milestone.server == Some(server));
+        own.any(|milestone| entries.contains(&milestone.kind)) && !has_winner(term, timeline)
+    };
+    term > FAILED_TERMS && (term - FAILED_TERMS..term).all(has_failed)
 }
 
 fn has_winner(term: u64, timeline: &Timeline) -> bool {
-    let mut milestones = timeline.milestones().iter().rev();
-    milestones
-        .any(|milestone| milestone.kind == MilestoneKind::Elected(Term(term)) && milestone.moment <= timeline.moment())
+    past_milestones(timeline).any(|milestone| milestone.kind == MilestoneKind::Elected(Term(term)))
 }
 
-fn has_just_returned(server: NodeId, timeline: &Timeline) -> bool {
+/// Whether a server has just returned, and the entry at `index` was committed before that.
+fn has_missed(server: NodeId, index: u64, timeline: &Timeline) -> bool {
     let world = timeline.world();
     let recent_us = RETURN_TIMEOUTS * world.settings().election_timeout_us_max;
     let commands = past_commands(timeline).iter().rev();
     let mut recent = commands.take_while(|(moment, _)| world.now().since_us(moment.at) <= recent_us);
-    recent.any(|(_, command)| match *command {
+    let returned = recent.find(|(_, command)| match *command {
         Command::Restart { server: to } | Command::Resume { server: to } | Command::Heal { to, .. } => to == server,
         Command::HealAll => true,
         _ => false,
+    });
+    returned.is_some_and(|(moment, _)| {
+        let mut earlier = past_milestones(timeline).filter(|milestone| milestone.moment <= *moment);
+        earlier.any(|milestone| matches!(milestone.kind, MilestoneKind::Committed(last) if last.0 >= index))
     })
+}
+
+/// Newest first.
+fn past_milestones(timeline: &Timeline) -> impl Iterator<Item = &Milestone> {
+    let milestones = timeline.milestones().iter().rev();
+    milestones.skip_while(|milestone| milestone.moment > timeline.moment())
 }

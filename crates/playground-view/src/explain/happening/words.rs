@@ -67,6 +67,7 @@ impl Happening {
             What::IsDuplicated => words::are_duplicated(who, whom),
 
             What::Writes => words::writes(who, things, whom),
+            What::Queues => words::queues(who, things),
             What::ReplicatesAndCommits => words::replicates_and_commits(who, things),
             What::WritesAndCommits => words::writes_and_commits(who, things, whom),
             What::Reads { is_local: false } => words::reads(who, whom, things),
@@ -149,7 +150,6 @@ impl Happening {
             What::SendsSnapshot => words::sends_snapshot(who, whom),
             What::InstallsSnapshot { index } => words::installs_snapshot(who, index),
 
-            What::Queues => words::queues(who, things),
             What::SplitsVote => words::split_the_vote(who),
             What::CatchesUp {
                 from_kept_entries: false,
