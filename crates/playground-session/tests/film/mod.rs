@@ -286,7 +286,11 @@ fn random_clicks_are_narrated_and_do_not_change_with_the_pace() {
             }
             assert!(session.scene().subtitle.is_some(), "{seed} {click}");
             let pause_seconds = 2 + random / 64 % 8;
-            let viewing = watch(&mut session, |_, seconds| seconds > pause_seconds as f64);
+            let viewing = watch(&mut session, |scene, seconds| {
+                let mut calls = scene.clients.iter().filter_map(|client| client.call.as_ref());
+                is_hurried |= calls.any(|call| scene.situation.down.contains(&call.asked));
+                seconds > pause_seconds as f64
+            });
             assert_eq!(faults(&viewing), [""; 0], "{seed} {click}: {viewing:?}");
             let mut seen: HashSet<_> = viewing.begun.iter().map(discriminant).collect();
             for &(kind, seconds) in &viewing.flights {
