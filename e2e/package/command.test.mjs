@@ -255,6 +255,21 @@ test("--check names the options of an image that is up to date, and does not adv
   assert.match(render("-o", "a.png", "--width", "800", "--check").stderr, /is up to date.* -o a\.png --check”\.\n$/);
 });
 
+test("--check's advice for a missing image keeps an image that was drawn with other options", () => {
+  write("dark.raft", script);
+  runCli("render", ".", "--theme", "dark");
+  const dark = read("dark.raft.svg");
+  write("new.raft", script);
+  const { status, stderr } = runCli("render", ".", "--check", "--width", "800");
+  assert.equal(status, 1);
+  assert.doesNotMatch(stderr, /without --check/);
+
+  const [, advice] = stderr.match(/^ {2}raft-playground (.*)$/m);
+  assert.equal(runCli(...advice.split(" ")).status, 0);
+  assert.equal(runCli("render", "new.raft", "--check").status, 0);
+  assert.equal(read("dark.raft.svg"), dark);
+});
+
 test("a warning goes to standard error, with the servers' names, and not into the image", () => {
   const logs = "log of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5";
   write("learner.raft", `title: t\nservers: 3\nnames: a, b, c\n${logs}\nat 0 ms: say: Look.`);

@@ -15,7 +15,8 @@ import { words } from "./words.js";
 
 /** @typedef {import("./command-line.js").Flags} Flags */
 /** @typedef {import("./draw.js").Drawing} Drawing */
-/** @typedef {"current" | "written" | "stale" | "failed"} Outcome */
+/** @typedef {{ command: string }} Stale An image that is missing or out of date, and the command that draws only it. */
+/** @typedef {"current" | "written" | "other-options" | "failed" | Stale} Outcome */
 
 // Polling also sees editors that replace a file, and folders that are mounted into a container.
 const WATCH_MS = 200;
@@ -121,8 +122,14 @@ async function updateAll(paths, flags) {
   /** @type {Outcome[]} */
   const outcomes = [];
   for (const script of scripts) outcomes.push(await updateImage(script, flags));
-  if (outcomes.includes("stale")) console.error(words("how_to_update"));
-  else if (!outcomes.includes("failed")) console.log(words("up_to_date", scripts.length));
+
+  const commands = outcomes.filter((outcome) => typeof outcome === "object").map((stale) => stale.command);
+  const hasOtherOptions = outcomes.includes("other-options");
+  if (commands.length > 0) {
+    console.error(hasOtherOptions ? [words("how_to_update_each"), ...commands].join("\n  ") : words("how_to_update"));
+  } else if (!hasOtherOptions && !outcomes.includes("failed")) {
+    console.log(words("up_to_date", scripts.length));
+  }
 }
 
 /**
@@ -162,7 +169,7 @@ async function updateImage(script, flags) {
 }
 
 /**
- * Says why an image fails `--check`. One that was only drawn with other options is not "stale", so that nobody is
+ * Says why an image fails `--check`. One that was only drawn with other options is not stale, so that nobody is
  * advised to overwrite it.
  * @type {(script: string, output: string, flags: Flags) => Promise<Outcome>}
  */
@@ -170,10 +177,12 @@ async function reportMismatch(script, output, flags) {
   const variant = statusOf(output) && (await findVariant(script, output, possibleLooks(output, flags)));
   if (variant?.isCurrent) {
     report(new Refusal(words("other_options", output, `${commandFor(script, output, variant.advised)} --check`)));
-    return "failed";
+    return "other-options";
   }
   report(new Refusal(words(variant ? "stale" : "missing", output)));
-  return "stale";
+  const { theme, lang } = flags;
+  const width = formatOf(output) === "svg" ? undefined : flags.width;
+  return { command: commandFor(script, output, { theme, lang, width }) };
 }
 
 /** @param {Flags} flags */
