@@ -206,6 +206,30 @@ test("linked folders are followed once, and a broken link is reported", () => {
   assert.match(stderr, /up leads to a parent folder/);
 });
 
+test("no link is followed into node_modules, or to a parent of a linked folder", () => {
+  const scripts = ["other/deep/a.raft", "other/b.raft", "node_modules/package/c.raft"];
+  for (const name of scripts) write(name, script);
+  mkdirSync(join(cwd, "site"));
+  for (const [name, target] of [
+    ["site/deep", "other/deep"],
+    ["other/deep/up", "other"],
+    ["site/vendor", "node_modules"],
+    ["site/package", "node_modules/package"],
+  ]) {
+    symlinkSync(join(cwd, target), join(cwd, name), "junction");
+  }
+  const drawn = () => scripts.filter((name) => exists(`${name}.svg`));
+  const { status, stderr } = runCli("render", "site");
+  assert.deepEqual([status, drawn()], [0, ["other/deep/a.raft"]]);
+  assert.match(stderr, /up leads to a parent folder/);
+  assert.equal(stderr.match(/leads into node_modules/g).length, 2);
+
+  // The author can still ask for these folders.
+  symlinkSync(join(cwd, "other"), join(cwd, "site/other"), "junction");
+  runCli("render", "site", "site/package");
+  assert.deepEqual(drawn(), scripts);
+});
+
 test("an image can stand in for its script, at its own step", () => {
   installSharp();
   write("learner.raft", script);

@@ -55,7 +55,7 @@ export function statusOf(path) {
 
 /**
  * The files under a folder, in order. Leaves out hidden files and folders and `node_modules`. A folder that links lead
- * to is visited once. A link that leads nowhere, or to a folder above this one, gets a warning.
+ * to is visited once. A link that leads nowhere or is not followed gets a warning.
  * @param {string} folder
  * @param {RegExp} pattern What their names must match.
  */
@@ -64,12 +64,13 @@ export function filesUnder(folder, pattern) {
   const visited = new Set();
   // Links wait until the real folders are done, so that a file is found under its own path if possible.
   const [folders, links] = [[folder], /** @type {string[]} */ ([])];
-  for (let next = folders.pop(); next !== undefined; next = folders.pop() ?? links.shift()) {
+  for (let next = folders.pop(), linksDone = 0; next !== undefined; next = folders.pop() ?? links[linksDone++]) {
     for (const entry of unvisitedEntries(next, visited)) {
       if (entry.name.startsWith(".") || entry.name === "node_modules") continue;
       const path = join(next, entry.name);
       const target = entry.isSymbolicLink() ? statusOf(path) : entry;
-      if (target?.isDirectory() && entry.isSymbolicLink() && isAbove(path, folder)) warnOnce("link_above", path);
+      const warning = target?.isDirectory() && entry.isSymbolicLink() && reasonToSkip(path, folder, links);
+      if (warning) warnOnce(warning, path);
       else if (target?.isDirectory()) (entry.isSymbolicLink() ? links : folders).push(path);
       else if (pattern.test(entry.name)) files.push(path);
       else if (!target && !/\.raft$/i.test(path)) warnOnce("broken_link", path);
@@ -95,10 +96,17 @@ function unvisitedEntries(folder, visited) {
   }
 }
 
-/** @type {(one: string, other: string) => boolean} */
-function isAbove(one, other) {
-  const way = relative(realpathSync(other), realpathSync(one));
-  return way.split(sep).every((part) => part === "..");
+/**
+ * The name of the warning for a link to a folder that must not be searched, or else undefined.
+ * @param {string} link
+ * @param {string} root The folder in which the search began.
+ * @param {string[]} links The links that the search follows.
+ */
+function reasonToSkip(link, root, links) {
+  const wayFrom = (/** @type {string} */ folder) => relative(realpathSync(folder), realpathSync(link)).split(sep);
+  const entered = [root, ...links.filter((outer) => link.startsWith(outer + sep))];
+  if (entered.some((folder) => wayFrom(folder).every((part) => part === ".."))) return "link_above";
+  return wayFrom(root).includes("node_modules") ? "link_to_packages" : undefined;
 }
 
 /** @type {(textName: string, link: string) => void} */

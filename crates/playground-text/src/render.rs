@@ -84,6 +84,7 @@ crate::texts! {
         "{name} 是用“{options}”生成的，仍是最新。想要脚本默认的图片，请先删除它。";
     broken_link(name: &str) = "Warning: the link {name} leads nowhere, so it was skipped.", "警告：链接 {name} 的目标不存在，已跳过。";
     link_above(name: &str) = "Warning: the link {name} leads to a parent folder, so it was skipped.", "警告：链接 {name} 指向上级目录，已跳过。";
+    link_to_packages(name: &str) = "Warning: the link {name} leads into node_modules, so it was skipped.", "警告：链接 {name} 指向 node_modules，已跳过。";
     other_options(name: &str, command: &str) = "{name} is up to date, but was drawn with other options. Check it with “{command}”.",
         "{name} 仍是最新，但它是用其他选项生成的。请用“{command}”检查。";
     missing(name: &str) = "{name} is missing.", "缺少 {name}。";
