@@ -242,6 +242,17 @@ test("an image can stand in for its script, at its own step", () => {
   for (const name of ["plain.svg", "a.png"]) assert.match(runCli("render", name).stderr, /carries no script/);
 });
 
+test("an image that is a link stays one, and its target is drawn", { skip: process.platform === "win32" }, () => {
+  write("docs/a.raft", script);
+  symlinkSync("../static/a.svg", join(cwd, "docs/a.raft.svg"));
+  // The target does not exist at first.
+  for (const args of [["docs"], ["docs"], ["docs/a.raft", "-o", "docs/a.raft.svg"]]) {
+    write("docs/a.raft", `${read("docs/a.raft")}# Changed.\n`);
+    assert.equal(runCli("render", ...args).status, 0);
+    assert.equal(sourceIn(read("static/a.svg")).script, read("docs/a.raft"));
+  }
+});
+
 test("a PNG that is too tall names the limit, and fits at a smaller width", () => {
   installSharp();
   const steps = Array.from({ length: 24 }, (_, nth) => `+80 ms: write k=${nth}\n    say: Step ${nth}.\n`);

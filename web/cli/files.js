@@ -4,13 +4,14 @@ import {
   mkdirSync,
   readFileSync,
   readdirSync,
+  readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join, relative, sep } from "node:path";
+import { dirname, isAbsolute, join, relative, sep } from "node:path";
 
 import { Refusal, describe } from "./refusal.js";
 import { words } from "./words.js";
@@ -113,6 +114,24 @@ function reasonToSkip(link, root, links) {
 function warnOnce(textName, link) {
   if (!skippedLinks.has(link)) console.error(words(textName, link));
   skippedLinks.add(link);
+}
+
+/**
+ * The file that a link leads to, even if it does not exist yet. Any other path is returned unchanged.
+ * @param {string} path
+ * @returns {string}
+ */
+export function linkTarget(path) {
+  try {
+    const target = readlinkSync(path);
+    const status = statSync(path, { throwIfNoEntry: false });
+    if (status && !status.isFile()) return path;
+    // `join` would resolve `..` wrongly inside a linked folder.
+    return linkTarget(isAbsolute(target) ? target : dirname(path) + sep + target);
+  } catch {
+    // The path is not a link, or its links form a loop.
+    return path;
+  }
 }
 
 /**

@@ -8,7 +8,7 @@ import { kilobytes, secondsAndFrames } from "../clips/reel.js";
 import { sourceIn } from "../element/images/image-file.js";
 import { STDIO_PATH, formatOf, wrongUsage } from "./command-line.js";
 import { draw, scriptName } from "./draw.js";
-import { contentOf, filesUnder, replaceFile, statusOf } from "./files.js";
+import { contentOf, filesUnder, linkTarget, replaceFile, statusOf } from "./files.js";
 import { FAILED, Refusal, asRefusal, report } from "./refusal.js";
 import { findVariant, possibleLooks } from "./variants.js";
 import { words } from "./words.js";
@@ -84,7 +84,7 @@ async function renderOne(file, flags) {
     process.stdout.write(content);
     if (drawing.delays) console.error(words("piped_clip", scriptName(file), ...clipFacts(drawing.delays, content)));
   } else if (drawing.format === "svg") {
-    replaceFile(output, await drawing.content());
+    replaceFile(linkTarget(output), await drawing.content());
     if (drawing.poster) console.log(posterTag(basename(output), drawing.poster.svg, drawing.poster.alternative));
   } else if (isCurrent(output, drawing)) {
     console.log(words("unchanged", file));
@@ -97,7 +97,7 @@ async function renderOne(file, flags) {
 async function write(output, drawing) {
   const { delays } = drawing;
   const content = await drawing.content();
-  replaceFile(output, content);
+  replaceFile(linkTarget(output), content);
   console.log(delays ? words("written_clip", output, ...clipFacts(delays, content)) : words("written", output));
 }
 
