@@ -409,6 +409,24 @@ function dropImage(page, svg) {
   }, svg);
 }
 
+/** Opens a page, and then Share's dialog for figures. */
+async function openFigureDialog(page, address) {
+  const source = await Playground.openPaused(page, address);
+  await source.button(t("share.share")).click();
+  await source.host.getByRole("button", { name: t("share.element") }).click();
+  return source.host.getByRole("dialog", { name: t("clip.figure") });
+}
+
+const choice = (dialog, name) => dialog.getByRole("radio", { name: t(name), exact: true });
+
+test("Share's HTML keeps the step, and both formats mention CORS", async ({ page }) => {
+  const dialog = await openFigureDialog(page, "index.html#example=split-vote&step=2");
+  await expect(dialog.getByText(t("clip.needs_cors"))).toBeVisible();
+  await choice(dialog, "clip.as_html").check();
+  await expect(dialog.getByText(t("clip.needs_cors"))).toBeVisible();
+  await expect(dialog.getByLabel(t("clip.code"))).toHaveValue(/ step="2"[^]*<p>The vote is split\..*step=2"/);
+});
+
 for (const { address, reopenedStep } of [
   { address: "index.html?seed=7&names=a,b,c,d,e", reopenedStep: 1 },
   { address: "index.html#example=split-vote&step=2", reopenedStep: 2 },

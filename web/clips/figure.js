@@ -42,7 +42,7 @@ export class FigureContent {
   /** What a page needs to embed the playground: its link, the element's attributes and the script's URL. */
   #embedding;
   #words;
-  /** The first caption or the headline, and the moment that it describes. */
+  /** The step's caption or the headline, and the moment that it describes. */
   #opening;
   #status = html("div", { role: "status" });
   #preview = new Preview((reason) => this.#showStatus(/** @type {Error} */ (reason).message));
@@ -71,14 +71,14 @@ export class FigureContent {
     this.#subject = subject;
     this.#embedding = figure;
     this.#words = words;
-    const [caption, atUs] = clip.opening();
+    const [caption, atUs] = clip.opening(figure.step - 1);
     this.#opening = { caption, atUs };
 
-    const steps = Object.entries({ one: words("one_step", image?.step ?? 1), all: words("all_steps") });
+    const steps = Object.entries({ one: words("one_step", figure.step), all: words("all_steps") });
     this.#stepChoices = group(words("steps"), "radio", "steps", steps, ["one"]);
     this.#fillForm();
     // The single-file build has no script that a page could load. It supplies an iframe's HTML as `frame` instead.
-    if (!figure.frame) this.#explainImage();
+    if (!figure.frame) this.#explainScript();
 
     this.#saveButton = button("primary", words("save_image"), () => this.#save());
     this.#copyButton = button("", "", () => this.#copy());
@@ -112,11 +112,12 @@ export class FigureContent {
     this.#form.addEventListener("submit", (event) => event.preventDefault());
   }
 
-  /** Tells the author which script makes the image interactive. */
-  #explainImage() {
+  /** Tells the author which script makes the image interactive, and what that script needs in either format. */
+  #explainScript() {
     const { scriptAddress, link } = this.#embedding;
     this.#imageHelp.append(html("p", {}, this.#words("about_image")), html("code", {}, scriptTag(scriptAddress)));
     if (isLocal(link)) this.#imageHelp.append(html("p", {}, this.#words("local_link")));
+    this.#form.append(html("p", { class: "about-cors" }, this.#words("needs_cors")));
   }
 
   #update() {
@@ -179,7 +180,8 @@ export class FigureContent {
     const { lang, image } = this.#subject;
     if (!image) return;
     // `web` is the WebAssembly module. Its `withHeading` sets a header line of a scenario, such as `show: logs`.
-    const { web, step } = image;
+    const { web } = image;
+    const { step } = this.#embedding;
     let script = image.script(atUs);
     if (overridesShow) script = web.withHeading(script, "show", show);
     script = web.withHeading(script, "image", hasAllSteps ? "strip" : `step ${step}`);
@@ -202,7 +204,7 @@ export class FigureContent {
   /** @param {Description} description */
   #showHtml({ show, overridesShow, atUs }) {
     const { clip, lang } = this.#subject;
-    const { link, frame } = this.#embedding;
+    const { link, frame, step } = this.#embedding;
     const { caption } = this.#opening;
 
     /** @type {Record<string, string>} */
@@ -214,7 +216,7 @@ export class FigureContent {
     // Readers see the caption and a link if the playground does not run.
     const fallback = () => sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"));
     this.#codeField.value = frame?.(attributes) ?? embedCode(this.#embedding, attributes, fallback());
-    this.#showPreview(clip.poster({ show }), caption);
+    this.#showPreview(clip.poster(step - 1, { show }), caption);
   }
 
   /** @type {(svg: string, altText: string) => void} */

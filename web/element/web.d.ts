@@ -340,10 +340,10 @@ export interface Clip {
   plan(options: ClipOptions): [width: number, height: number, delaysMs: number[]];
   /** Renders a frame of the most recently planned clip as SVG. */
   frame(nth: number): string;
-  /** The first caption's moment as SVG. Throws if an option is invalid. */
-  poster(options: ClipOptions): string;
+  /** A figure that opens at the step with this index, as SVG. Throws if an option is invalid. */
+  poster(stop: number, options: ClipOptions): string;
   /** The sentence that stands for a figure, and its time. */
-  opening(): [sentence: string, atUs: number];
+  opening(stop: number): [sentence: string, atUs: number];
   /** Throws if the range is too long. */
   strip(options: ClipOptions): string;
   describe(options: ClipOptions): [alternative: string, fragment: string];

@@ -61,7 +61,8 @@ crate::texts! {
     all_steps = "All, as a strip", "全部（分步图）";
     image_code = "Markdown for your page", "放进文档的 Markdown";
     code = "HTML for your page", "放进网页的 HTML";
-    about_image = "The image carries its script, and this tag brings it to life. On another site, the tag needs CORS from this one.", "图片自带脚本，网页里加上这个标签，它就能动起来。用在别的网站时，本站须允许跨域（CORS）。";
+    about_image = "The image carries its script, and this tag brings it to life.", "图片自带脚本，网页里加上这个标签，它就能动起来。";
+    needs_cors = "On another site, the script tag needs CORS from this one.", "script 标签用在别的网站时，本站须允许跨域（CORS）。";
     copy_code = "Copy the code", "复制代码";
     save_image = "Save the image", "保存图片";
     code_copied = "Copied.", "已复制。";

@@ -46,16 +46,18 @@ export async function openClipDialog(instance, kind, wasPlaying) {
 }
 
 /**
- * Describes the element that embeds the current content. An example is embedded from its first caption, with its script
+ * Describes the element that embeds the current content. An example is embedded at its current step, with its script
  * if it is not built in. Any other cluster is embedded at the current moment.
  * @param {Lifecycle} instance
  */
 export async function embeddingOf({ element, opener }) {
   const [id] = opener.example.split("&");
   const isPuzzle = targetKind(opener.example) === "puzzle";
-  // A puzzle has no steps.
-  const firstStep = isPuzzle ? id : `${id}&step=1`;
-  const embedded = { ...describeEmbedding(element, id ? firstStep : ""), nowUs: element.snapshot().nowUs };
+  const { example, nowUs } = element.snapshot();
+  // Only an example has steps. The time before its first caption belongs to step 1.
+  const hasSteps = id !== "" && !isPuzzle;
+  const step = hasSteps && example?.step ? example.step : 1;
+  const embedded = { ...describeEmbedding(element, hasSteps ? `${id}&step=${step}` : id), nowUs, step };
 
   // A teacher's task cannot be spelled out in attributes, so its link is embedded unchanged.
   if (!id || embedded.hasTask) return { ...embedded, script: undefined };
@@ -64,7 +66,7 @@ export async function embeddingOf({ element, opener }) {
   // Spell out the example in readable attributes. An inline script takes the place of the ID.
   const attributes = Object.entries(embedded.attributes).filter(([name]) => name !== "example" && name !== "puzzle");
   if (!script) attributes.unshift([targetKind(opener.example), id]);
-  if (!isPuzzle) attributes.push(["step", "1"]);
+  if (hasSteps) attributes.push(["step", String(step)]);
   return { ...embedded, attributes: Object.fromEntries(attributes), script };
 }
 
@@ -81,7 +83,7 @@ export async function imageOf(instance, { attributes, hasTask }) {
 
   const [id] = opener.example.split("&");
   const [program, exampleScript] = await Promise.all([loadProgram(), id ? sourceOf(id) : ""]);
-  const { names, example } = element.snapshot();
+  const { names } = element.snapshot();
   /** @param {string} text */
   const withServerNames = (text) => (names.length > 0 ? program.withHeading(text, "names", names.join(", ")) : text);
 
@@ -91,10 +93,7 @@ export async function imageOf(instance, { attributes, hasTask }) {
     // An example's script already has its own names, unless the attribute overrides them.
     return attributes.names ? withServerNames(exampleScript) : exampleScript;
   };
-
-  // The image shows an example at its current step, and a generated script at its first.
-  const step = exampleScript && example?.step ? example.step : 1;
-  return { web: program, script, step };
+  return { web: program, script };
 }
 
 /**

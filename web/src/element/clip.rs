@@ -16,9 +16,6 @@ use super::Playground;
 use crate::app::App;
 use crate::app::element_script::to_js;
 
-/// The index of the caption at which a figure opens.
-const FIRST_CAPTION: usize = 0;
-
 #[wasm_bindgen]
 impl Playground {
     /// A copy of the history for making clips. The caller frees it.
@@ -125,24 +122,24 @@ impl Clip {
         Ok(strip.to_string())
     }
 
-    /// Renders the moment at which a figure opens as SVG.
+    /// Renders a figure that opens at the stop with this index as SVG.
     ///
     /// # Errors
     /// Fails if an option is invalid.
-    pub fn poster(&mut self, options: &JsValue) -> Result<String, JsError> {
+    pub fn poster(&mut self, stop: usize, options: &JsValue) -> Result<String, JsError> {
         let (_, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
         let poster = if look.is_sequence {
-            self.clip.sequence(Some(FIRST_CAPTION), &look)
+            self.clip.sequence(Some(stop), &look)
         } else {
-            self.clip.poster(Some(FIRST_CAPTION), &look)
+            self.clip.poster(Some(stop), &look)
         };
         Ok(poster.to_string())
     }
 
     /// Returns the description of a figure's opening moment, and that moment's time in microseconds. An example is
-    /// described by its first caption.
-    pub fn opening(&mut self) -> JsValue {
-        let poster = self.clip.choose_poster(Some(FIRST_CAPTION), &self.look);
+    /// described by the caption of the stop with this index.
+    pub fn opening(&mut self, stop: usize) -> JsValue {
+        let poster = self.clip.choose_poster(Some(stop), &self.look);
         to_js(&(poster.description(), poster.now_us as f64))
     }
 
