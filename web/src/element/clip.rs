@@ -128,12 +128,7 @@ impl Clip {
     /// Fails if an option is invalid.
     pub fn poster(&mut self, stop: usize, options: &JsValue) -> Result<String, JsError> {
         let (_, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
-        let poster = if look.is_sequence {
-            self.clip.sequence(Some(stop), &look)
-        } else {
-            self.clip.poster(Some(stop), &look)
-        };
-        Ok(poster.to_string())
+        Ok(self.clip.preview(stop, look).to_string())
     }
 
     /// Returns the description of a figure's opening moment, and that moment's time in microseconds. An example is
