@@ -449,6 +449,12 @@ test("Share's preview of a diagram in HTML has no table of states, like the elem
   await expect(figure.host.locator(".sequence")).not.toContainText(t("sequence.state_now"));
 });
 
+test("Share does not offer a puzzle as logs only", async ({ page }) => {
+  const dialog = await openFigureDialog(page, "index.html#puzzle=next-in-line");
+  await expect(choice(dialog, "clip.ring")).toBeChecked();
+  await expect(choice(dialog, "clip.table")).toHaveCount(0);
+});
+
 for (const { address, reopenedStep } of [
   { address: "index.html?seed=7&names=a,b,c,d,e", reopenedStep: 1 },
   { address: "index.html#example=split-vote&step=2", reopenedStep: 2 },

@@ -105,7 +105,11 @@ export class FigureContent {
     const { clip, image } = this.#subject;
     const words = this.#words;
     const formats = Object.entries({ image: words("as_image"), html: words("as_html") });
-    const views = group(words("show"), "radio", "show", viewsOf("figure", words), [clip.defaults().show]);
+    // The logs alone leave no room for a puzzle's task.
+    const offered = viewsOf("figure", words).filter(([view]) => view !== "logs" || !this.#embedding.isPuzzle);
+    const { show } = clip.defaults();
+    const chosen = offered.some(([view]) => view === show) ? show : "ring logs";
+    const views = group(words("show"), "radio", "show", offered, [chosen]);
     if (image) this.#form.append(group(words("format"), "radio", "format", formats, ["image"]));
     this.#form.append(views, this.#stepChoices, this.#codeField, this.#imageHelp);
     this.#form.addEventListener("change", () => this.#update());

@@ -52,12 +52,12 @@ export async function openClipDialog(instance, kind, wasPlaying) {
  */
 export async function embeddingOf({ element, opener }) {
   const [id] = opener.example.split("&");
-  const isPuzzle = targetKind(opener.example) === "puzzle";
+  const isPuzzle = id !== "" && targetKind(opener.example) === "puzzle";
   const { example, nowUs } = element.snapshot();
   // Only an example has steps. The time before its first caption belongs to step 1.
   const hasSteps = id !== "" && !isPuzzle;
   const step = hasSteps && example?.step ? example.step : 1;
-  const embedded = { ...describeEmbedding(element, hasSteps ? `${id}&step=${step}` : id), nowUs, step };
+  const embedded = { ...describeEmbedding(element, hasSteps ? `${id}&step=${step}` : id), nowUs, step, isPuzzle };
 
   // A teacher's task cannot be spelled out in attributes, so its link is embedded unchanged.
   if (!id || embedded.hasTask) return { ...embedded, script: undefined };
@@ -75,9 +75,8 @@ export async function embeddingOf({ element, opener }) {
  * @param {Lifecycle} instance
  * @param {Awaited<ReturnType<typeof embeddingOf>>} embedded
  */
-export async function imageOf(instance, { attributes, hasTask }) {
+export async function imageOf(instance, { attributes, hasTask, isPuzzle }) {
   const { element, opener } = instance;
-  const isPuzzle = opener.example && targetKind(opener.example) === "puzzle";
   // An image cannot carry a task or open the failure table, and a puzzle's script would give its solution away.
   if (hasTask || "failure-table" in attributes || isPuzzle) return undefined;
 
