@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 
 import { optimize } from "svgo";
 
-import { sizeIn } from "../../web/element/images/image-file.js";
+import { sizeIn, sourceIn } from "../../web/element/images/image-file.js";
 import { script as LEARNER } from "../support/manual.mjs";
 import { holdRequests } from "../support/network.mjs";
 import { t } from "../support/texts.mjs";
@@ -453,6 +453,20 @@ test("Share does not offer a puzzle as logs only", async ({ page }) => {
   const dialog = await openFigureDialog(page, "index.html#puzzle=next-in-line");
   await expect(choice(dialog, "clip.ring")).toBeChecked();
   await expect(choice(dialog, "clip.table")).toHaveCount(0);
+});
+
+test("Share's image leaves out the lines that its picture would warn of", async ({ page }) => {
+  const dialog = await openFigureDialog(page, "index.html#example=split-vote&step=2");
+  for (const [view, hasLayers] of [
+    ["clip.table", false],
+    ["clip.ring", true],
+  ]) {
+    await choice(dialog, view).check();
+    const save = dialog.getByRole("button", { name: t("clip.save_image") });
+    const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
+    const { script } = sourceIn(readFileSync(await download.path(), "utf8"));
+    expect(/^layers:/m.test(script), view).toBe(hasLayers);
+  }
 });
 
 for (const { address, reopenedStep } of [

@@ -189,6 +189,8 @@ export class FigureContent {
     let script = image.script(atUs);
     if (overridesShow) script = web.withHeading(script, "show", show);
     script = web.withHeading(script, "image", hasAllSteps ? "strip" : `step ${step}`);
+    // A line that was written for another picture would put a warning in every reader's console.
+    script = web.withoutIdleLines(script);
 
     const options = { theme: "auto", lang: lang.replace("zh-CN", "zh") };
     const scriptImage = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));

@@ -84,6 +84,9 @@ export interface Outline {
 /** A scenario with this line in its header, instead of any other with the same heading. */
 export function withHeading(scenario: string, heading: "names" | "show" | "image", value: string): string;
 
+/** The scenario without the header lines that change nothing in its pictures. */
+export function withoutIdleLines(scenario: string): string;
+
 export class Playground {
   /** A mount point that successive playgrounds can reuse. */
   constructor(root: Element);

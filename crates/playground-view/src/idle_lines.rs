@@ -4,11 +4,25 @@
 use playground_model::sequence_options::{PictureKind, SequenceOptions};
 use playground_model::{Layers, PartSet};
 use playground_text::{Text, mistakes};
-use raft_scenario::{ImageKind, Scenario};
+use raft_scenario::{ImageKind, Scenario, without_lines};
 
 use super::looks::{presentation, sequence_options};
 
 pub(super) fn warnings(scenario: &Scenario) -> Option<Text> {
+    let warning = |(line, heading): (usize, &str)| mistakes::warning(line as u64, mistakes::no_effect(heading));
+    let warnings = idle_lines(scenario)?.into_iter().map(warning);
+    warnings.reduce(mistakes::sentences)
+}
+
+/// Removes the lines that would get a warning. An invalid scenario is returned unchanged.
+pub fn without_idle_lines(text: &str) -> String {
+    let scenario = Scenario::parse(text).ok();
+    let idle = scenario.as_ref().and_then(idle_lines).unwrap_or_default();
+    without_lines(text, |number| idle.iter().any(|&(line, _)| line == number))
+}
+
+/// The number and heading of each such line, in order. `None` if the header is invalid.
+fn idle_lines(scenario: &Scenario) -> Option<Vec<(usize, &'static str)>> {
     let header = &scenario.presentation;
     let show = presentation(scenario).ok()?.show.unwrap_or(PartSet::RING);
     let sequence = sequence_options(scenario).ok()?;
@@ -38,8 +52,7 @@ pub(super) fn warnings(scenario: &Scenario) -> Option<Text> {
         .filter_map(|(heading, setting, _)| Some((setting.as_ref()?.line(), heading)))
         .collect();
     idle.sort_unstable();
-    let warning = |(line, heading): (usize, &str)| mistakes::warning(line as u64, mistakes::no_effect(heading));
-    idle.into_iter().map(warning).reduce(mistakes::sentences)
+    Some(idle)
 }
 
 /// The pictures of the header and of the captions.

@@ -70,6 +70,7 @@ pub use draw_scheduler::{DrawReason, DrawScheduler};
 pub use editing::{Remark, ScriptLines};
 pub use evidence::describe_evidence;
 pub use file::OpenedFile;
+pub use idle_lines::without_idle_lines;
 pub use in_flight::{confirms_nothing, in_flight, kind_of, latest_kinds, message_view};
 #[cfg(not(target_family = "wasm"))]
 pub use library::library;

@@ -174,7 +174,7 @@ pub use script_of::{is_quotable, script_of};
 #[cfg(not(target_family = "wasm"))]
 pub use search::{Findings, Solution};
 pub use server_selector::{ServerSelector, Status};
-pub use set_heading::with_heading;
+pub use set_heading::{with_heading, without_lines};
 pub use setting::Setting;
 pub use size::SizeLimit;
 pub use tally::Sample;

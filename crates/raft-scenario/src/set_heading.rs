@@ -1,4 +1,4 @@
-//! Sets one header line in a scenario's text and leaves the other lines as they were written.
+//! Sets or removes header lines in a scenario's text and leaves the other lines as they were written.
 
 use crate::line::SourceLine;
 use crate::parse::{Parser, lines_with_endings, without_byte_order_mark};
@@ -29,6 +29,15 @@ pub fn with_heading(text: &str, heading: &str, value: &str) -> String {
     lines
         .into_iter()
         .flat_map(|(written, ending)| [written, ending])
+        .collect()
+}
+
+/// Removes lines by their numbers, which count from 1 as in the parser's messages.
+pub fn without_lines(text: &str, is_removed: impl Fn(usize) -> bool) -> String {
+    (1..)
+        .zip(lines_with_endings(text))
+        .filter(|&(number, _)| !is_removed(number))
+        .flat_map(|(_, (written, ending))| [written, ending])
         .collect()
 }
 

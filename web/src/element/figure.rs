@@ -18,7 +18,7 @@ use playground_session::picture::Arrangement;
 use playground_session::picture::poster::PHONE_DIAGRAM_WIDTH;
 use playground_session::picture::svg::Element;
 use playground_session::session::{Action, Session};
-use playground_session::view::{ImageKind, ImageSetting, ScenarioRun, with_heading};
+use playground_session::view::{ImageKind, ImageSetting, ScenarioRun, with_heading, without_idle_lines};
 use playground_text::{Locale, Text, problems};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -64,6 +64,12 @@ struct RequestedImage {
 #[wasm_bindgen(js_name = withHeading)]
 pub fn script_with_heading(text: &str, heading: &str, value: &str) -> String {
     with_heading(text, heading, value)
+}
+
+/// Returns the scenario without the header lines that change nothing in its pictures.
+#[wasm_bindgen(js_name = withoutIdleLines)]
+pub fn script_without_idle_lines(text: &str) -> String {
+    without_idle_lines(text)
 }
 
 #[wasm_bindgen]

@@ -34,7 +34,7 @@ use crate::page::options::Attributes;
 use crate::ring::shapes::node_of;
 use crate::ui::{dom, translation};
 
-pub use figure::{Figure, script_with_heading};
+pub use figure::{Figure, script_with_heading, script_without_idle_lines};
 pub use teaching::{Grader, completions, without_solution};
 
 /// Listed in the error message for an invalid command.
