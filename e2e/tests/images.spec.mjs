@@ -469,6 +469,15 @@ test("Share's image leaves out the lines that its picture would warn of", async 
   }
 });
 
+test("Share's Markdown for free play says what the cluster is doing", async ({ page }) => {
+  const dialog = await openFigureDialog(page, "index.html?seed=7");
+  const markdown = dialog.getByLabel(t("clip.image_code"));
+  for (const view of ["clip.ring", "clip.sequence"]) {
+    await choice(dialog, view).check();
+    await expect(markdown).toHaveValue(/^!\[.*\bS\d\b/);
+  }
+});
+
 for (const { address, reopenedStep } of [
   { address: "index.html?seed=7&names=a,b,c,d,e", reopenedStep: 1 },
   { address: "index.html#example=split-vote&step=2", reopenedStep: 2 },

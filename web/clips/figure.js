@@ -196,7 +196,10 @@ export class FigureContent {
     const scriptImage = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
     try {
       scriptImage.play();
-      const { svg, alternative: altText } = scriptImage.draw();
+      const { svg, alternative } = scriptImage.draw();
+      // A generated script has no captions, so only its strip, which lists the events, describes itself.
+      const isStrip = hasAllSteps && show !== "sequence";
+      const altText = this.#embedding.attributes.state && !isStrip ? this.#opening.caption : alternative;
       const fragment = new URL(this.#embedding.link).hash.slice(1);
       const name = fileName(fragment, svg, "raft.svg", "figure");
       this.#file = { name, svg };
