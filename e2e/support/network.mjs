@@ -10,9 +10,12 @@ export function failOnce(page, pattern) {
 }
 
 /** Holds back the matching requests until the returned function is called. */
-export async function holdRequests(page, pattern) {
+export async function holdRequests(page, pattern, isHeld = () => true) {
   let release;
   const released = new Promise((resolve) => (release = resolve));
-  await page.route(pattern, (route) => released.then(() => route.fallback()));
+  await page.route(pattern, async (route) => {
+    if (isHeld(route.request())) await released;
+    await route.fallback();
+  });
   return release;
 }

@@ -517,3 +517,13 @@ for (const { address, reopenedStep } of [
     await expect(text).toContainText(`image: step ${step}`);
   });
 }
+
+test("two figures share a row equally, also after it has been narrow @firefox", async ({ page }) => {
+  const image = '<img src="a.raft.svg" alt="A learner" style="flex: 1; min-width: 0">';
+  await openArticle(page, `<div style="display: flex; gap: 8px">${image}${image}</div>`);
+  for (const width of [1200, 600, 1200]) {
+    await page.evaluate((width) => (document.body.style.cssText = `width: ${width}px`), width);
+    const widths = () => page.locator("raft-playground").evaluateAll((all) => all.map((one) => one.offsetWidth));
+    await expect.poll(widths).toEqual([width / 2 - 4, width / 2 - 4]);
+  }
+});

@@ -50,10 +50,6 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     this.#lifecycle.onConnected();
   }
 
-  adoptedCallback() {
-    this.#lifecycle.onAdopted();
-  }
-
   disconnectedCallback() {
     this.#lifecycle.onDisconnected();
   }

@@ -152,6 +152,8 @@ export class Lifecycle {
 
   onConnected() {
     instances.add(this);
+    // The styles may have arrived while the element was out of the page, or it may be in another document now.
+    this.shadow.adoptStyles();
     this.#stopWatchingScale = watchScale(this.element, () => this.playground?.rescale());
     // An element that has been moved has new ancestors, whose theme it must follow.
     if (this.#pageListeners) this.#listenToPage();
@@ -167,11 +169,6 @@ export class Lifecycle {
       nearbyObserver.observe(this.element);
       prepareToPrint(this);
     }
-  }
-
-  /** Called when the element has moved to another document, such as an iframe's or a popup's. */
-  onAdopted() {
-    this.shadow.adoptStyles();
   }
 
   onDisconnected() {

@@ -4,6 +4,8 @@
 const POLL_MS = 50;
 // Other frameworks have usually finished when the page has loaded. But one slow image or frame can delay that for ever.
 const LOAD_MS_MAX = 3_000;
+// An unknown React app may never take over the part of the page that has the element.
+const REACT_MS_MAX = 3_000;
 
 /** @param {number} ms */
 const after = (ms) => new Promise((later) => setTimeout(later, ms));
@@ -16,7 +18,10 @@ export async function waitForHydration(element) {
   if (document.readyState !== "complete") {
     await Promise.race([new Promise((loaded) => addEventListener("load", loaded, { once: true })), after(LOAD_MS_MAX)]);
   }
-  const isPending = () => document.readyState === "loading" || awaitsReact(element) || awaitsVue(element);
+  const deadline = performance.now() + REACT_MS_MAX;
+  const awaitsUnknownReact = () => performance.now() < deadline && isInReactApp(element) && !isTakenOver(element);
+  const isPending = () =>
+    document.readyState === "loading" || awaitsReact(element) || awaitsUnknownReact() || awaitsVue(element);
   while (element.isConnected && isPending()) await after(POLL_MS);
 }
 
@@ -24,14 +29,26 @@ export async function waitForHydration(element) {
 function awaitsReact(element) {
   const docusaurus = document.documentElement.dataset.hasHydrated;
   if (docusaurus) return docusaurus === "false";
-  const isNextOrGatsby = "__next_f" in window || element.closest("#__next, #___gatsby");
-  if (!isNextOrGatsby) return false;
-  // React marks each node that it has taken over, but none inside HTML that it was given as text.
+  const isKnownApp = "__next_f" in window || element.closest("#__next, #___gatsby, #__rspress_root");
+  return Boolean(isKnownApp) && !isTakenOver(element);
+}
+
+/** @type {(node: Node) => boolean} */
+function isInReactApp({ parentNode }) {
+  if (!parentNode) return false;
+  return Object.keys(parentNode).some((key) => key.startsWith("__reactContainer$")) || isInReactApp(parentNode);
+}
+
+/**
+ * React marks each node that it has taken over, but none inside HTML that it was given as text.
+ * @param {Element} element
+ */
+function isTakenOver(element) {
   for (let box = element.parentElement; box; box = box.parentElement) {
     const props = Object.entries(box).find(([key]) => key.startsWith("__reactProps$"))?.[1];
-    if (props) return box !== element.parentElement && !props.dangerouslySetInnerHTML;
+    if (props) return box === element.parentElement || Boolean(props.dangerouslySetInnerHTML);
   }
-  return true;
+  return false;
 }
 
 /** @param {Element} element */

@@ -61,7 +61,7 @@ export function withLoneCopy(image, copy, measure) {
  * @param {number} naturalWidth
  */
 export function placementStyles(image, naturalWidth) {
-  const { display, float, verticalAlign, maxWidth, marginTop, marginRight, marginBottom, marginLeft } =
+  const { display, float, verticalAlign, flex, minWidth, maxWidth, marginTop, marginRight, marginBottom, marginLeft } =
     getComputedStyle(image);
   const isInline = display.startsWith("inline");
   // Browsers report automatic margins in pixels. Firefox cannot tell a width's percentage either.
@@ -76,6 +76,8 @@ export function placementStyles(image, naturalWidth) {
     float,
     verticalAlign,
     width: width === "auto" ? `${naturalWidth}px` : width,
+    flex,
+    minWidth,
     maxWidth,
     margin: isCentered
       ? `${marginTop} auto ${marginBottom}`

@@ -37,6 +37,8 @@ export class LiveImage {
    * @type {(() => void) | undefined}
    */
   #takeRoomAgain;
+  /** Whether the box only has the image's width because it was told in pixels. */
+  #hasFixedWidth = false;
   #isStrip = false;
   #isPlaced = false;
   #isRemoved = false;
@@ -139,7 +141,7 @@ export class LiveImage {
       adoptRules();
     });
     this.#isPlaced = true;
-    if (this.#limit.pixels < Infinity || box.style.flex) {
+    if (this.#limit.pixels < Infinity || this.#hasFixedWidth) {
       this.#takeRoomAgain = this.#chooseMeasurement(wasAlone, clone);
       addEventListener("resize", this.#requestFit);
       if (box.parentElement) this.#resizeObserver.observe(box.parentElement);
@@ -182,10 +184,9 @@ export class LiveImage {
     // The page must not get shorter even for a moment, or it could lose its scroll position.
     Object.assign(box.style, placementStyles(image, this.#size.width), { height: `${offsetHeight}px` });
     swap?.();
-    // The page sizes images in a way that other boxes don't share, as by their height or in a flex row.
-    if (Math.abs(box.offsetWidth - offsetWidth) > 1) {
-      Object.assign(box.style, { width: `${offsetWidth}px`, maxWidth: "none", flex: "none" });
-    }
+    // The page sizes images in a way that other boxes don't share, as by their height.
+    this.#hasFixedWidth = Math.abs(box.offsetWidth - offsetWidth) > 1;
+    if (this.#hasFixedWidth) Object.assign(box.style, { width: `${offsetWidth}px`, maxWidth: "none", flex: "none" });
   }
 
   #refit() {
@@ -193,7 +194,7 @@ export class LiveImage {
     this.#fitRequest = 0;
     // A site may hide one of two images, for example in one theme.
     box.hidden = !this.image.offsetWidth;
-    if (!box.offsetWidth) return;
+    if (box.hidden) return;
     keepingPosition(box, () => {
       this.#takeRoomAgain?.();
       return this.#fit();
