@@ -9,6 +9,7 @@ import { holdRequests } from "../support/network.mjs";
 import { t } from "../support/texts.mjs";
 import { expect, isolated as test, Playground } from "./playground.mjs";
 import { render } from "./posters.mjs";
+import { VOTES_TWICE } from "./traces.mjs";
 
 const SCRIPT = `title: A member never starts
 servers: 3
@@ -394,11 +395,7 @@ test("a layout with a panel invites a click and can start over", async ({ page }
 
 test("a figure gives a remote's keys back once it has no line or step for them", async ({ page }) => {
   const figure = await openLiveFigure(page, '<raft-playground src="figure.raft" speed="1"></raft-playground>');
-  await page.evaluate(() => {
-    globalThis.reached = [];
-    document.addEventListener("keydown", ({ key }) => globalThis.reached.push(key));
-  });
-  const reached = () => page.evaluate(() => globalThis.reached);
+  const reached = await listenToKeys(page);
   await caption(figure).click();
   await page.keyboard.press("PageDown");
   await expect(caption(figure)).toContainText("member add");
@@ -409,6 +406,7 @@ test("a figure gives a remote's keys back once it has no line or step for them",
   await page.keyboard.press("PageDown");
   expect(await reached()).toEqual(["PageDown"]);
 
+  await caption(figure).click();
   await page.keyboard.press("PageUp");
   await expect(caption(figure)).toHaveText("infra1 leads.");
   await figure.shape(2).click();
@@ -416,19 +414,87 @@ test("a figure gives a remote's keys back once it has no line or step for them",
   expect(await reached()).toEqual(["PageDown", "PageDown", "PageUp"]);
 });
 
-test("a remote reads on after a click on the log table, but a slider keeps its keys", async ({ page }) => {
-  const body = '<raft-playground src="figure.raft" speed="1" show="logs headline controls time"></raft-playground>';
-  const figure = await openLiveFigure(page, body);
+/** Returns a function that lists the keys that the host page has got. */
+async function listenToKeys(page) {
   await page.evaluate(() => {
     globalThis.reached = [];
     document.addEventListener("keydown", ({ key }) => globalThis.reached.push(key));
   });
+  return () => page.evaluate(() => globalThis.reached);
+}
+
+const hasFocus = ({ host }) => host.evaluate((element) => document.activeElement === element);
+
+test("after a click, any other key goes to the host and takes the focus with it @firefox", async ({ page }) => {
+  const figure = await openLiveFigure(page, '<raft-playground src="figure.raft" speed="1"></raft-playground>');
+  const reached = await listenToKeys(page);
+  const keys = [" ", "b", ".", "ArrowRight", "Enter", "PageDown"];
+  for (const key of keys) {
+    await figure.shape(2).click();
+    await figure.call("pause");
+    const before = await figure.snapshot();
+    expect(await hasFocus(figure)).toBe(true);
+    await page.keyboard.press(key);
+    expect(await hasFocus(figure)).toBe(false);
+    expect(await figure.snapshot()).toEqual(before);
+  }
+  expect(await reached()).toEqual(keys);
+
+  await figure.shape(2).click();
+  await page.keyboard.press("Control+z");
+  await expect.poll(() => figure.call("holds", "S2 is down")).toBe(false);
+  expect(await hasFocus(figure)).toBe(true);
+});
+
+test("Space does not press a button that has been clicked @firefox", async ({ page }) => {
+  const figure = await openLiveFigure(page, '<raft-playground seed="7" at="600 ms"></raft-playground>');
+  const reached = await listenToKeys(page);
+  await figure.button(t("controls.play")).click();
+  await page.keyboard.press(" ");
+  expect(await reached()).toEqual([" "]);
+  expect((await figure.snapshot()).playing).toBe(true);
+});
+
+test("a reader who came by keyboard keeps the focus and the shortcuts, and stays in the example", async ({ page }) => {
+  const figure = await openLiveFigure(page, '<raft-playground example="partition" step="4"></raft-playground>');
+  const reached = await listenToKeys(page);
+  await figure.host.evaluate((element) => {
+    element.command("--until=everybody has the log of the leader for 100 ms");
+  });
+  await expect.poll(async () => (await figure.snapshot()).playing).toBe(true);
+  await figure.host.locator(".playground").focus();
+  await expect
+    .poll(async () => {
+      await page.keyboard.press("PageDown");
+      return reached();
+    })
+    .toEqual(["PageDown"]);
+  expect((await figure.snapshot()).example.id).toBe("partition");
+  await page.keyboard.press("x");
+  await expect.poll(() => figure.call("holds", "somebody is down")).toBe(true);
+});
+
+test("a trace leaves a remote's keys to the host, even if it has replaced an example", async ({ page }) => {
+  const figure = await openLiveFigure(page, '<raft-playground example="partition&step=2"></raft-playground>');
+  await page.route("**/run.jsonl", (route) => route.fulfill({ body: VOTES_TWICE }));
+  await figure.set("trace", "run.jsonl");
+  await expect(figure.shapes()).toHaveCount(3);
+  const reached = await listenToKeys(page);
+  await figure.host.locator(".playground").focus();
+  await page.keyboard.press("PageDown");
+  expect(await reached()).toEqual(["PageDown"]);
+});
+
+test("a remote reads on after a click on the log table, but a slider keeps its keys", async ({ page }) => {
+  const body = '<raft-playground src="figure.raft" speed="1" show="logs headline controls time"></raft-playground>';
+  const figure = await openLiveFigure(page, body);
+  const reached = await listenToKeys(page);
   await figure.host.locator(".scroller").first().focus();
   await page.keyboard.press("PageDown");
   await expect(caption(figure)).toContainText("member add");
   await page.keyboard.press("PageDown");
   await figure.host.getByRole("slider").first().press("PageUp");
-  expect(await page.evaluate(() => globalThis.reached)).toEqual(["PageDown"]);
+  expect(await reached()).toEqual(["PageDown"]);
 });
 
 test("a violation is told in the caption, the buttons fit, and the panel opens on request", async ({ page }) => {

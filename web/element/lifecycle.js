@@ -287,6 +287,7 @@ export class Lifecycle {
     const pageFolder = location.origin + location.pathname.replace(/[^/]*$/, "");
     mount.classList.toggle("in-folder", hasTutorial && folder === pageFolder);
     mount.classList.toggle("on-host", followsPage(this.element));
+    mount.classList.toggle("in-frame", document.documentElement.hasAttribute("data-raft-frame"));
     mount.classList.toggle("without-page", !pageAddress());
 
     this.pageTheme = "";

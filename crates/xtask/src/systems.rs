@@ -1,5 +1,6 @@
 //! `cargo xtask systems`: installs the npm package into the sites of `e2e/systems/`, builds each for production as the
-//! manual says, and uses the result in Chromium. A *system* is a bundler, a framework or a site generator.
+//! manual says, and uses the result in Chromium. A *system* is a bundler, a framework, a site generator or a
+//! slide tool.
 
 use crate::flags::Flags;
 use crate::process::{self, TaskResult};
@@ -24,8 +25,8 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
         .collect();
     if let Some(name) = chosen.iter().find(|name| !is_known(name)) {
         return Err(format!(
-            "unknown system `{name}`: use `converters`, `recipes` or the name of a folder in e2e/systems/apps or \
-             e2e/systems/generators"
+            "unknown system `{name}`: use `converters`, `recipes` or the name of a folder in e2e/systems/apps, \
+             e2e/systems/generators or e2e/systems/slides"
         ));
     }
 
@@ -53,7 +54,7 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
 fn is_known(name: &str) -> bool {
     let folder = process::root().join("e2e/systems");
     OTHERS.contains(&name)
-        || ["apps", "generators"]
+        || ["apps", "generators", "slides"]
             .iter()
             .any(|kind| folder.join(kind).join(name).is_dir())
 }

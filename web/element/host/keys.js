@@ -16,6 +16,8 @@ export function keepKeysInside(mount) {
 /** @param {KeyboardEvent} event */
 function stopOwnKey(event) {
   const { key } = event;
+  // `keyboard.rs` has given this key to the host page, together with the focus.
+  if (!(/** @type {ShadowRoot} */ (/** @type {Node} */ (event.currentTarget).getRootNode()).activeElement)) return;
   const isIn = (/** @type {string} */ selector) => /** @type {Element} */ (event.target).closest(selector);
   // A host page's own dialog needs Tab to keep the focus inside.
   if (key === "Tab") return;

@@ -60,7 +60,7 @@ class TabStop {
     return this.#mount.querySelector(".playground");
   }
 
-  /** A reader who has clicked needs no hint about Enter and Tab, even if they go on with a remote's keys. */
+  /** A reader who has clicked gets no hint about Enter and Tab, and no shortcuts in a figure; see `keyboard.rs`. */
   #onPress() {
     this.#isInside = true;
     this.#mount.dataset.clicked = "";

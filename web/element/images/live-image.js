@@ -247,14 +247,16 @@ export class LiveImage {
   #offerSteps() {
     const textContent = wordsOf(this.#element.snapshot().lang, loadingTexts)("step_through");
     const button = Object.assign(document.createElement("button"), { type: "button", textContent });
-    const showSteps = () => {
+    const showSteps = (/** @type {MouseEvent} */ { detail: clicks }) => {
       const hadFocus = document.activeElement === button;
       button.remove();
       this.#copy.remove();
       // The click may have been far down the strip.
       this.#fit().scrollIntoView({ block: "nearest", behavior: "instant" });
       const playground = this.#element.shadowRoot?.querySelector(".playground");
-      if (hadFocus && playground instanceof HTMLElement) playground.focus({ preventScroll: true });
+      if (!hadFocus || !(playground instanceof HTMLElement)) return;
+      playground.parentElement?.toggleAttribute("data-clicked", clicks > 0);
+      playground.focus({ preventScroll: true });
     };
     this.#box.append(button);
     this.#box.addEventListener("click", showSteps, { once: true });

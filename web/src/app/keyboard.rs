@@ -2,8 +2,11 @@
 //!
 //! [`on_key`] works in three steps. It classifies the focused element as a [`Focus`], looks up the [`KeyCommand`] for
 //! the key and that focus, and runs the command. A key without a command is left to the browser and the host page.
+//!
+//! After a click, a figure has no shortcuts but a remote's two keys, Escape and undo. Any other key goes to the host
+//! page, and takes the focus with it.
 
-use playground_session::model::{Scene, Selection, TimePanel};
+use playground_session::model::{PartSet, Scene, Selection, TimePanel};
 use playground_session::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -26,10 +29,19 @@ const TAKES_ALL_KEYS: &str =
 /// Handles a key, and stops the event if the key has a meaning, so that the surrounding page does not handle it too.
 /// `by_tab` is whether the element was focused with Tab; if so, Space presses it instead of playing or pausing.
 pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
-    let Some(key) = key_of(event) else { return };
-    let Some(target) = dom::target(event) else {
+    let (Some(target), Some(app)) = (dom::target(event), scope.get_component()) else {
         return;
     };
+    let is_guest = app.is_guest();
+    let is_clicked_figure = app.is_clicked_figure(&target);
+    drop(app);
+
+    let key = key_of(event);
+    if is_clicked_figure && !is_kept_after_click(&event.key(), key.as_deref(), &target, scope) {
+        // Slide tools ignore their keys while a button has the focus, and the next slide must get the next key.
+        return dom::blur(&target);
+    }
+    let Some(key) = key else { return };
 
     let is_page_key = matches!(&*key, "PageUp" | "PageDown");
     // A presenter's remote has only these keys, so they must work wherever the focus is.
@@ -38,9 +50,9 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
         return;
     }
 
-    let is_guest = scope.get_component().is_some_and(|app| app.is_guest());
     let focus = match focus_of(&target) {
         _ if is_remote => Focus::Playground,
+        _ if is_clicked_figure && !is_on_slider_or_menu(&target) => Focus::Playground,
         Focus::Slider if is_page_key => {
             let is_scrolled_out = dom::closest(event, ".scroller").is_some_and(|list| is_at_end(&list, &key));
             if !(is_guest && is_scrolled_out) {
@@ -57,14 +69,16 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
     // With nothing to close, Escape belongs to the browser or the host page.
     if let KeyCommand::Control(control) = command
         && matches!(control.effect, Effect::Close)
-        && !is_drawing_line(scope)
-        && !has_details_to_close(&target, scope)
-        && !escape_ends_lecture(&target, scope)
+        && !has_use_for_escape(&target, scope)
     {
         return;
     }
 
-    if is_page_key && is_guest && !scope.get_component().is_some_and(|app| app.can_page(&key)) {
+    if is_page_key && is_guest {
+        if let Some(action) = paging_action(&key, scope) {
+            dom::consume(event);
+            queue::send(scope, Intent::Act(action));
+        }
         return;
     }
 
@@ -82,15 +96,44 @@ impl App {
         !self.appearance.is_full_page && !self.appearance.is_lecture && self.panels.current_lesson().is_none()
     }
 
-    /// Whether there is a line or a step for Page Up or Page Down to go to.
-    fn can_page(&self, key: &str) -> bool {
-        let session = self.session.borrow();
-        if key == "PageUp" {
-            session.can_read_back()
-        } else {
-            session.can_read_on()
-        }
+    /// Whether this is a figure in somebody's page, and the reader has come to it with the pointer.
+    fn is_clicked_figure(&self, target: &Element) -> bool {
+        self.is_guest()
+            && self.appearance.show != PartSet::ALL
+            && dom::is_inside(target, ".mount[data-clicked]:not(.in-frame)")
     }
+}
+
+/// Whether a figure that has been clicked keeps a key. `shortcut` is the key as [`key_of`] spells it.
+fn is_kept_after_click(key: &str, shortcut: Option<&str>, target: &Element, scope: &Scope<App>) -> bool {
+    let has_use = match shortcut {
+        Some(key @ ("PageUp" | "PageDown")) => paging_action(key, scope).is_some(),
+        Some("Escape") => has_use_for_escape(target, scope),
+        shortcut => shortcut == Some("ctrl+z"),
+    };
+    has_use
+        || matches!(key, "Tab" | "Shift" | "Control" | "Alt" | "AltGraph" | "Meta")
+        || dom::is_inside(target, TAKES_ALL_KEYS)
+        || is_on_slider_or_menu(target)
+}
+
+fn is_on_slider_or_menu(target: &Element) -> bool {
+    dom::is_inside(target, "input, select, [role=slider]") || has_open_popover(target)
+}
+
+/// What Page Up or Page Down does in a guest, if there is a line or a step to go to. It never opens another example.
+fn paging_action(key: &str, scope: &Scope<App>) -> Option<Action> {
+    let app = scope.get_component().filter(|app| app.scene().trace.is_none())?;
+    let session = app.session.borrow();
+    if key == "PageUp" {
+        session.can_read_back().then_some(Action::Backward)
+    } else {
+        session.can_read_on().then_some(Action::Forward)
+    }
+}
+
+fn has_use_for_escape(target: &Element, scope: &Scope<App>) -> bool {
+    is_drawing_line(scope) || has_details_to_close(target, scope) || escape_ends_lecture(target, scope)
 }
 
 /// Whether Page Up or Page Down has no more to scroll.

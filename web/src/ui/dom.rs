@@ -95,6 +95,11 @@ pub(crate) fn focused(element: &Element) -> Option<Element> {
     element.get_root_node().dyn_into::<ShadowRoot>().ok()?.active_element()
 }
 
+pub(crate) fn blur(element: &Element) {
+    // An SVG element is not an `HtmlElement`, but has the same focus methods.
+    let _ = element.unchecked_ref::<HtmlElement>().blur();
+}
+
 pub(crate) fn focus(element: &Node) {
     // An SVG element is not an `HtmlElement`, but has the same focus methods.
     let _ = element.unchecked_ref::<HtmlElement>().focus();
