@@ -575,8 +575,6 @@ test("the README and the manual show current figures, and their scripts", () => 
   const { status, stderr } = runCli("render", repoPath("docs"), "--check");
   assert.equal(status, 0, `${stderr}Run in e2e/: node ../dist/cli.mjs render ../docs`);
   for (const [page, figure] of [
-    ["README.md", "figures/minority"],
-    ["README.zh.md", "figures/minority.zh"],
     ["docs/figures.md", "figures/names"],
     ["docs/figures.md", "figures/labels"],
   ]) {

@@ -30,13 +30,15 @@ const lastInReadme = (language) =>
     .split("```")[0]
     .trim();
 
-/** The README's steps from a clone to a live figure. */
-export const readmeFigure = {
-  script: lastInReadme("text"),
+/** The README's steps from a clone to a live cluster, and from there to a figure. */
+export const readmeSteps = {
   html: lastInReadme("html"),
   commands: lastInReadme("sh")
     .split("\n")
     .map((line) => line.trim()),
+  scenario: new URL(`../../${/\((docs\/\S+\.raft)\)/.exec(readme)[1]}`, import.meta.url),
+  render: /`(node .+ render .+?)`/.exec(readme)[1],
+  image: /`(<img .+>)`/.exec(readme)[1],
 };
 
 export const LEADING_RECIPE = "Put a figure in your documentation";

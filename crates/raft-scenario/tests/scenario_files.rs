@@ -311,14 +311,3 @@ fn chinese_is_for_titles_and_texts() {
         "{error}"
     );
 }
-
-#[test]
-fn the_readme_example_passes() {
-    let readme = include_str!("../../../README.md").replace("\r\n", "\n");
-    let (_, example) = readme
-        .split_once("```text\n")
-        .expect("the first text in the file is a scenario");
-    let (example, _) = example.split_once("```").expect("a closing fence");
-    let play = Scenario::parse(example).expect("the example parses").play();
-    assert_eq!(play.failures, []);
-}

@@ -56,16 +56,19 @@ pub(crate) fn check() -> TaskResult {
 /// Prints the size of each of the visit's files, and fails if their total exceeds the budget.
 fn check_visit(Visit { what, files, budget }: &Visit, page: &Files) -> TaskResult {
     say::step(&format!("{what}, in bytes"));
-    say::line(&format!("{:>10} {:>10}  file", "raw", "brotli"));
+    say::line(&format!("{:>10} {:>10} {:>10}  file", "raw", "gzip", "brotli"));
     let mut total = 0;
+    let mut gzip_total = 0;
     for wanted in files.split(' ') {
         let found = page.iter().find(|(name, _)| files::without_hash(name) == wanted);
         let (name, content) = found.ok_or(format!("dist/ has no {wanted}"))?;
         let compressed = files::brotli(content)?.len();
-        say::line(&format!("{:>10} {compressed:>10}  {name}", content.len()));
+        let gzipped = files::gzip(content).len();
+        say::line(&format!("{:>10} {gzipped:>10} {compressed:>10}  {name}", content.len()));
+        gzip_total += gzipped;
         total += compressed;
     }
-    say::line(&format!("{total:>21}  total; the budget is {budget}"));
+    say::line(&format!("{gzip_total:>21} {total:>10}  total; the budget is {budget}"));
     match total.saturating_sub(*budget) {
         0 => Ok(()),
         excess => Err(format!("{what}: {excess} bytes over budget")),

@@ -1,4 +1,4 @@
-// An author follows the README from an empty folder to a live figure, and a reader uses it.
+// An author follows the README from an empty folder to a live cluster and a figure, and a reader uses both.
 
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { pageFolder } from "../../support/machine.mjs";
-import { readmeFigure } from "../../support/manual.mjs";
+import { readmeSteps } from "../../support/manual.mjs";
 import { expect, Playground } from "../playground.mjs";
 import { journey } from "./journey.mjs";
 
@@ -32,24 +32,23 @@ async function followReadme({ page, context }) {
 function buildSite(clone) {
   cpSync(pageFolder, join(clone, "dist"), { recursive: true });
   mkdirSync(join(clone, "site"));
-  writeFileSync(join(clone, "site/minority.raft"), readmeFigure.script);
-  writeFileSync(join(clone, "site/index.html"), readmeFigure.html);
-  for (const command of readmeFigure.commands.slice(1, -1)) {
+  cpSync(readmeSteps.scenario, join(clone, "site/minority.raft"));
+  writeFileSync(join(clone, "site/index.html"), `${readmeSteps.html}\n${readmeSteps.image}`);
+  for (const command of [...readmeSteps.commands.slice(1, -1), readmeSteps.render]) {
     const [program, ...words] = command.split(" ");
     execFileSync(program, words, { cwd: clone });
   }
 }
 
 async function readArticle(page) {
-  const figure = new Playground(page.locator(".raft-figure raft-playground"));
-  await expect(figure.host.locator(".caption > .now")).toContainText("x=1 is stuck in two logs");
-  await crash(figure, 1);
-
   const cluster = new Playground(page.locator("body > raft-playground"));
-  await cluster.host.scrollIntoViewIfNeeded();
   await cluster.ready();
   await cluster.hurry();
   await crash(cluster, await cluster.leader());
+
+  const figure = new Playground(page.locator(".raft-figure raft-playground"));
+  await expect(figure.host.locator(".caption > .now")).toContainText("x=1 is stuck in two logs");
+  await crash(figure, 1);
 }
 
 async function crash(playground, server) {
