@@ -68,4 +68,13 @@ export const GENERATORS = [
     build: "npx --no-install docusaurus build",
     output: "build",
   },
+  {
+    name: "rspress",
+    heading: "Rspress",
+    page: "docs/guide/learner.md",
+    settings: ["rspress.config.mjs"],
+    build: "npx --no-install rspress build",
+    output: "doc_build",
+    storage: { "rspress-theme-appearance": "dark" },
+  },
 ];

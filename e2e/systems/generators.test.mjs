@@ -21,6 +21,7 @@ import { isChosen, Project } from "./project.mjs";
 const skeletonFolder = (name) => fileURLToPath(new URL(`generators/${name}`, import.meta.url));
 // The system prefers the light theme, so a dark figure has followed the site.
 const LAPTOP = { viewport: { width: 1366, height: 768 }, colorScheme: "light" };
+const FIRST_VISITS = 3;
 const PHONE = { viewport: { width: 390, height: 664 }, colorScheme: "light", hasTouch: true, isMobile: true };
 
 /** Replaces a placeholder in one of the project's files, together with a comment sign before it. */
@@ -45,7 +46,20 @@ async function checkSite(project, home, device, storage = {}) {
   await checkFigureTakesClicks(page, figure);
   await checkFigureSurvivesNavigation(page, { link, figure, caption });
   assert.deepEqual(page.problems, []);
+  await checkFirstVisits(project, page.url(), device);
   await page.close();
+}
+
+/** Opens the figure's page with an empty cache, several times, because our downloads race with the framework's. */
+async function checkFirstVisits(project, address, device) {
+  for (let visit = 0; visit < FIRST_VISITS; visit++) {
+    const page = await project.newPage(device);
+    await page.goto(address);
+    await page.locator("raft-playground .caption > .now", { hasText: "infra4 has the log" }).waitFor();
+    await checkFigureTakesClicks(page, page.locator("raft-playground"));
+    assert.deepEqual(page.problems, []);
+    await page.context().close();
+  }
 }
 
 /** Opens the home page. It has no figures, so it must not download the WebAssembly program. */
