@@ -446,6 +446,24 @@ test("after a click, any other key goes to the host and takes the focus with it 
   expect(await hasFocus(figure)).toBe(true);
 });
 
+test("a click on a client, a caption or a diagram leaves Space and Enter to the host", async ({ page }) => {
+  for (const [show, part] of [
+    ["ring headline controls", ".client"],
+    ["ring headline controls", ".caption > .now"],
+    ["sequence headline controls", ".sequence .row"],
+  ]) {
+    const body = `<raft-playground example="way-of-a-request" step="3" show="${show}"></raft-playground>`;
+    const figure = await openLiveFigure(page, body);
+    const reached = await listenToKeys(page);
+    for (const key of [" ", "Enter"]) {
+      await figure.host.locator(part).last().click({ force: true });
+      await page.keyboard.press(key);
+      expect(await hasFocus(figure), part).toBe(false);
+    }
+    expect(await reached(), part).toEqual([" ", "Enter"]);
+  }
+});
+
 test("Space does not press a button that has been clicked @firefox", async ({ page }) => {
   const figure = await openLiveFigure(page, '<raft-playground seed="7" at="600 ms"></raft-playground>');
   const reached = await listenToKeys(page);
@@ -489,7 +507,10 @@ test("a remote reads on after a click on the log table, but a slider keeps its k
   const body = '<raft-playground src="figure.raft" speed="1" show="logs headline controls time"></raft-playground>';
   const figure = await openLiveFigure(page, body);
   const reached = await listenToKeys(page);
-  await figure.host.locator(".scroller").first().focus();
+  await figure.host
+    .locator(".scroller")
+    .first()
+    .click({ position: { x: 2, y: 2 } });
   await page.keyboard.press("PageDown");
   await expect(caption(figure)).toContainText("member add");
   await page.keyboard.press("PageDown");

@@ -27,13 +27,15 @@ const KINDS = {
 };
 
 /** The places that a figure can be moved to. Each is followed by a copy that holds the twin. */
-const PLACES = ["block", "narrow", "row"];
+const PLACES = ["block", "narrow", "row", "column"];
 const STYLES = `img { max-width: 100% }
   main { width: 900px }
   .narrow { width: 50% }
   .row { display: flex; gap: 8px }
   .row > *, .row::after { flex: 1; min-width: 0 }
   .row::after { content: "" }
+  .column { display: flex; flex-direction: column }
+  .column > img { flex: 1 }
   .twins { position: absolute; top: 0; width: inherit; visibility: hidden }`;
 
 /** What the host can do. Each runs in the page, and gets a number to choose with. */
@@ -120,6 +122,7 @@ class Host {
       if (elements.length > 1) return "several figures";
       if (!root) return [...place.querySelectorAll("img")].some(isSeen) ? "image" : "blank";
       if (!isSeen(root)) return "blank";
+      if (place.offsetHeight < root.offsetHeight) return "overflowing";
       if (elements[0].shadowRoot.adoptedStyleSheets.some(({ cssRules }) => cssRules.length === 0)) return "unstyled";
       const width = elements[0].offsetWidth;
       const wanted = document.querySelector(`.twins > .${place.className} > *`).offsetWidth;

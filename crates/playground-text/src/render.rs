@@ -93,7 +93,7 @@ crate::texts! {
     orphan_clip(image: &str, script: &str) = "Warning: {image} cannot be checked, because there is no {script}.", "警告：找不到 {script}，无法检查 {image}。";
     stripped(image: &str) = "Warning: {image} no longer carries its script, so it will stay static.", "警告：{image} 内嵌的脚本已丢失，只能显示为静态图片。";
     how_to_update = "Run the same command without --check to draw the images again.", "去掉 --check 再运行一次，即可重画图片。";
-    how_to_update_each = "To keep the images that were drawn with other options, draw only these:", "为避免覆盖用其他选项生成的图片，请只运行以下命令：";
+    how_to_update_each = "To keep the images that were drawn with other options, run only these commands:", "为避免覆盖用其他选项生成的图片，请只运行以下命令：";
     up_to_date(count) = "{count} {count|image is|images are} up to date.", "{count} 张图片是最新的。";
     watching(name: &str) = "Watching {name}. Press Ctrl+C to stop.", "正在监视 {name}，按 Ctrl+C 停止。";
 

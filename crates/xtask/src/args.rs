@@ -196,9 +196,10 @@ fn systems() -> Command {
                     Node 24",
         )
         .arg(
-            Arg::new("name").value_name("NAME").num_args(0..).help(
-                "`recipes`, `converters`, or a folder in e2e/systems/apps or e2e/systems/generators [default: all]",
-            ),
+            Arg::new("name")
+                .value_name("NAME")
+                .num_args(0..)
+                .help("`recipes`, `converters`, or a folder in e2e/systems/{apps,generators,slides} [default: all]"),
         )
 }
 

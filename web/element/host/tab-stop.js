@@ -50,7 +50,7 @@ class TabStop {
     mount.addEventListener("keydown", (event) => this.#onKey(event), { signal, capture: true });
     mount.addEventListener("pointerdown", () => this.#onPress(), { signal, capture: true });
     mount.addEventListener("focusin", (event) => this.#onFocusIn(event), { signal });
-    mount.addEventListener("focusout", () => this.#onFocusOut(), { signal });
+    mount.addEventListener("focusout", (event) => this.#onFocusOut(event), { signal });
     this.#endMarker.addEventListener("focus", () => this.#onMarkerFocus(), { signal });
     signal.addEventListener("abort", () => this.#endMarker.remove());
   }
@@ -58,6 +58,10 @@ class TabStop {
   /** @returns {HTMLElement | null} */
   get #root() {
     return this.#mount.querySelector(".playground");
+  }
+
+  get #isClickedFigure() {
+    return Boolean(this.#root?.matches("[data-clicked]:not(.in-frame) > .guest-figure"));
   }
 
   /** A reader who has clicked gets no hint about Enter and Tab, and no shortcuts in a figure; see `keyboard.rs`. */
@@ -71,7 +75,7 @@ class TabStop {
     if (event.target !== this.#root) return;
     if (event.key === "Tab" && !event.shiftKey) {
       this.#skipControls();
-    } else if (event.key === "Enter") {
+    } else if (event.key === "Enter" && !this.#isClickedFigure) {
       this.#isInside = true;
       this.#focusFirstControl();
       event.preventDefault();
@@ -103,8 +107,12 @@ class TabStop {
     else this.#isInside = true;
   }
 
-  /** This also fires when the focus moves within the element, so wait to see where it lands. */
-  #onFocusOut() {
+  /**
+   * This also fires when the focus moves within the element, so wait to see where it lands.
+   * @param {FocusEvent} event
+   */
+  #onFocusOut({ relatedTarget }) {
+    if (relatedTarget instanceof Node && !this.#mount.contains(relatedTarget)) delete this.#mount.dataset.clicked;
     setTimeout(() => (this.#isInside &&= this.#element.matches(":focus-within")));
   }
 

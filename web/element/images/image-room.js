@@ -70,13 +70,15 @@ export function placementStyles(image, naturalWidth) {
     float === "none" &&
     parseFloat(marginLeft) > 0 &&
     Math.abs(parseFloat(marginLeft) - parseFloat(marginRight)) < 1;
+  // In a column, `flex` would override the box's height.
+  const isInColumn = getComputedStyle(image.parentElement ?? image).flexDirection.startsWith("column");
   const width = String(image.computedStyleMap?.().get("width") ?? "auto");
   return {
     display: isInline ? "inline-block" : "block",
     float,
     verticalAlign,
     width: width === "auto" ? `${naturalWidth}px` : width,
-    flex,
+    flex: isInColumn ? "" : flex,
     minWidth,
     maxWidth,
     margin: isCentered

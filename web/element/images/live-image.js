@@ -37,7 +37,7 @@ export class LiveImage {
    * @type {(() => void) | undefined}
    */
   #takeRoomAgain;
-  /** Whether the box only has the image's width because it was told in pixels. */
+  /** Whether the box's width had to be set in pixels. */
   #hasFixedWidth = false;
   #isStrip = false;
   #isPlaced = false;
@@ -197,7 +197,7 @@ export class LiveImage {
     if (box.hidden) return;
     keepingPosition(box, () => {
       this.#takeRoomAgain?.();
-      return this.#fit();
+      return box.offsetWidth ? this.#fit() : box;
     });
   }
 

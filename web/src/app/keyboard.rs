@@ -6,7 +6,7 @@
 //! After a click, a figure has no shortcuts but a remote's two keys, Escape and undo. Any other key goes to the host
 //! page, and takes the focus with it.
 
-use playground_session::model::{PartSet, Scene, Selection, TimePanel};
+use playground_session::model::{Scene, Selection, TimePanel};
 use playground_session::session::Action;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -29,12 +29,11 @@ const TAKES_ALL_KEYS: &str =
 /// Handles a key, and stops the event if the key has a meaning, so that the surrounding page does not handle it too.
 /// `by_tab` is whether the element was focused with Tab; if so, Space presses it instead of playing or pausing.
 pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
-    let (Some(target), Some(app)) = (dom::target(event), scope.get_component()) else {
+    let Some(target) = dom::target(event) else {
         return;
     };
-    let is_guest = app.is_guest();
-    let is_clicked_figure = app.is_clicked_figure(&target);
-    drop(app);
+    let is_guest = dom::is_inside(&target, ".playground.guest");
+    let is_clicked_figure = dom::is_in_clicked_figure(event);
 
     let key = key_of(event);
     if is_clicked_figure && !is_kept_after_click(&event.key(), key.as_deref(), &target, scope) {
@@ -74,6 +73,7 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
         return;
     }
 
+    // A guest takes a remote's key only while it has a use for it, or a presenter could not get to the next slide.
     if is_page_key && is_guest {
         if let Some(action) = paging_action(&key, scope) {
             dom::consume(event);
@@ -87,21 +87,6 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
         return;
     }
     run_command(command, &target, scope);
-}
-
-impl App {
-    /// Whether the playground is a guest in somebody's article or slides. It then takes a remote's key only while it
-    /// has a use for it. Otherwise a presenter could not get to the next slide.
-    fn is_guest(&self) -> bool {
-        !self.appearance.is_full_page && !self.appearance.is_lecture && self.panels.current_lesson().is_none()
-    }
-
-    /// Whether this is a figure in somebody's page, and the reader has come to it with the pointer.
-    fn is_clicked_figure(&self, target: &Element) -> bool {
-        self.is_guest()
-            && self.appearance.show != PartSet::ALL
-            && dom::is_inside(target, ".mount[data-clicked]:not(.in-frame)")
-    }
 }
 
 /// Whether a figure that has been clicked keeps a key. `shortcut` is the key as [`key_of`] spells it.

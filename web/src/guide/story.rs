@@ -179,7 +179,7 @@ fn item(props: &ItemProps) -> Html {
 
 /// The arrow keys move between lines, and between a line's two buttons.
 fn on_key(event: &KeyboardEvent) {
-    if dom::has_modifier(event) {
+    if dom::has_modifier(event) || dom::is_in_clicked_figure(event) {
         return;
     }
     if let Some(focused) = dom::target(event)

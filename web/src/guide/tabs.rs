@@ -134,7 +134,7 @@ pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
 
 /// The arrow keys move between tabs.
 fn on_key(event: &KeyboardEvent) {
-    if dom::has_modifier(event) {
+    if dom::has_modifier(event) || dom::is_in_clicked_figure(event) {
         return;
     }
     let Some(list) = dom::closest(event, "[role=tablist]") else {

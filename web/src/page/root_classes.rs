@@ -3,7 +3,7 @@
 //! The style sheets cannot see the scene, so these classes tell them the layout, the current modes, which button to
 //! highlight and which marks to hide.
 
-use playground_session::model::Layer;
+use playground_session::model::{Layer, PartSet};
 use yew::prelude::*;
 
 use super::{Layout, Page, article, figure};
@@ -31,6 +31,7 @@ impl Page<'_> {
             arrangement,
             self.appearance.is_full_page.then_some("full-page"),
             self.appearance.is_lecture.then_some("lecture"),
+            self.guest_classes(),
             self.scene.playing.then_some("playing"),
             self.awaits_play.then_some("unplayed"),
             self.editor_class(),
@@ -38,6 +39,13 @@ impl Page<'_> {
             hidden_layer_classes(self),
             self.scene.trace.is_some().then_some("trace"),
         )
+    }
+
+    /// A *guest* is a playground in somebody's article or slides, and shares its keys; see `app/keyboard.rs`.
+    fn guest_classes(&self) -> Option<Classes> {
+        let appearance = self.appearance;
+        let is_guest = !appearance.is_full_page && !appearance.is_lecture && self.panels.current_lesson().is_none();
+        is_guest.then(|| classes!("guest", (appearance.show != PartSet::ALL).then_some("guest-figure")))
     }
 
     /// The CSS class that positions the editor, if the editor is visible.

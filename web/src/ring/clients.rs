@@ -53,7 +53,7 @@ fn client_button(client: &ClientView, area: Rect, props: &Props) -> Html {
     let on_click = props.ui.click(Action::Select(selection));
     let ui = props.ui.clone();
     let on_key = Callback::from(move |event: KeyboardEvent| {
-        if matches!(event.key().as_str(), "Enter" | " ") {
+        if matches!(event.key().as_str(), "Enter" | " ") && !dom::is_in_clicked_figure(&event) {
             dom::consume(&event);
             ui.send(Action::Select(selection));
         }

@@ -211,7 +211,7 @@ fn svg_length(length: f64) -> String {
 /// The arrow keys, Home and End move among the rows or the heads. Enter and Space click, because SVG has no real
 /// buttons.
 fn on_key(event: &KeyboardEvent) {
-    if dom::has_modifier(event) {
+    if dom::has_modifier(event) || dom::is_in_clicked_figure(event) {
         return;
     }
     let Some(target) = dom::closest(event, ".row, .head") else {

@@ -90,6 +90,11 @@ pub(crate) fn has_modifier(event: &KeyboardEvent) -> bool {
     event.ctrl_key() || event.meta_key() || event.alt_key()
 }
 
+/// Whether the reader has come to a figure in somebody's page by a click. It then has almost no use for keys.
+pub(crate) fn is_in_clicked_figure(event: &Event) -> bool {
+    closest(event, ".mount[data-clicked]:not(.in-frame) > .guest-figure").is_some()
+}
+
 /// The focused element of the playground that contains `element`.
 pub(crate) fn focused(element: &Element) -> Option<Element> {
     element.get_root_node().dyn_into::<ShadowRoot>().ok()?.active_element()
