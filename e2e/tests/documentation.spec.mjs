@@ -456,7 +456,7 @@ test("a click on a client, a caption or a diagram leaves Space and Enter to the 
     const figure = await openLiveFigure(page, body);
     const reached = await listenToKeys(page);
     for (const key of [" ", "Enter"]) {
-      await figure.host.locator(part).last().click({ force: true });
+      await figure.host.locator(part).last().click();
       await page.keyboard.press(key);
       expect(await hasFocus(figure), part).toBe(false);
     }
@@ -488,6 +488,11 @@ test("a reader who came by keyboard keeps the focus and the shortcuts, and stays
     })
     .toEqual(["PageDown"]);
   expect((await figure.snapshot()).example.id).toBe("partition");
+  // Enter only moves the focus inside.
+  await page.keyboard.press("Enter");
+  await expect(figure.host.locator(".playground :focus")).toHaveCount(1);
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  expect(await figure.call("holds", "somebody is down")).toBe(false);
   await page.keyboard.press("x");
   await expect.poll(() => figure.call("holds", "somebody is down")).toBe(true);
 });

@@ -18,11 +18,12 @@ export async function waitForHydration(element) {
   if (document.readyState !== "complete") {
     await Promise.race([new Promise((loaded) => addEventListener("load", loaded, { once: true })), after(LOAD_MS_MAX)]);
   }
-  const deadline = performance.now() + REACT_MS_MAX;
-  const awaitsUnknownReact = () => performance.now() < deadline && isInReactApp(element) && !isTakenOver(element);
   const isPending = () =>
-    document.readyState === "loading" || awaitsReact(element) || awaitsUnknownReact() || awaitsVue(element);
+    document.readyState === "loading" || awaitsReact(element) || awaitsVue(element) || awaitsAstro(element);
   while (element.isConnected && isPending()) await after(POLL_MS);
+
+  const deadline = performance.now() + REACT_MS_MAX;
+  while (isInReactApp(element) && !isTakenOver(element) && performance.now() < deadline) await after(POLL_MS);
 }
 
 /** @param {Element} element */
@@ -57,4 +58,12 @@ function awaitsVue(element) {
   const root = element.closest(isVitePress ? "#app" : "#__nuxt");
   const app = root && Reflect.get(root, "__vue_app__");
   return Boolean(root) && (!app || app.$nuxt?.isHydrating);
+}
+
+/**
+ * An island that depends on a media query may never start.
+ * @param {Element} element
+ */
+function awaitsAstro(element) {
+  return Boolean(element.closest("astro-island[ssr]:not([client=media])"));
 }

@@ -41,6 +41,10 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
         return dom::blur(&target);
     }
     let Some(key) = key else { return };
+    // On an embed's tab stop, Enter only moves the focus inside; see `tab-stop.js`.
+    if key == "Enter" && target.has_attribute("data-enter") {
+        return dom::consume(event);
+    }
 
     let is_page_key = matches!(&*key, "PageUp" | "PageDown");
     // A presenter's remote has only these keys, so they must work wherever the focus is.
