@@ -493,8 +493,8 @@ test("a reader who came by keyboard keeps the focus and the shortcuts, and stays
   await expect(figure.host.locator(".playground :focus")).toHaveCount(1);
   await page.evaluate(() => new Promise(requestAnimationFrame));
   expect(await figure.call("holds", "somebody is down")).toBe(false);
-  await page.keyboard.press("x");
-  await expect.poll(() => figure.call("holds", "somebody is down")).toBe(true);
+  for (const key of ["2", "x"]) await page.keyboard.press(key);
+  await expect.poll(() => figure.call("holds", "S2 is down")).toBe(true);
 });
 
 test("a trace leaves a remote's keys to the host, even if it has replaced an example", async ({ page }) => {
