@@ -62,7 +62,7 @@ crate::texts! {
     image_code = "Markdown for your page", "放进文档的 Markdown";
     code = "HTML for your page", "放进网页的 HTML";
     about_image = "The image carries its script, and this tag brings it to life.", "图片自带脚本，网页里加上这个标签，它就能动起来。";
-    needs_cors = "To use the script on another site, enable CORS on this one.", "script 标签用在别的网站时，本站须允许跨域（CORS）。";
+    needs_cors = "To use the script on another site, enable CORS on this one.", "要在别的网站上使用这段代码，本站须允许跨域（CORS）。";
     copy_code = "Copy the code", "复制代码";
     save_image = "Save the image", "保存图片";
     code_copied = "Copied.", "已复制。";
