@@ -72,6 +72,8 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "Debian",
     "Ubuntu",
     "js",
+    "node",
+    "modules",
     "CORS",
     // Values of URL options.
     "on",
