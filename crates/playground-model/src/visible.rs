@@ -39,7 +39,10 @@ impl Layers {
             return Rc::clone(scene);
         }
         let shown = |messages: &[MessageView]| {
-            let messages = messages.iter().filter(|message| layers.has(message.kind.layer()));
+            let messages = messages
+                .iter()
+                .filter(|message| layers.has(message.kind.layer()))
+                .filter(|message| layers.has(Layer::Details) || !is_needless_rejection(message, scene));
             messages.map(|message| visible_message(message, scene)).collect()
         };
         let mut staging = scene.staging.clone();
@@ -177,6 +180,26 @@ fn visible_message(message: &MessageView, scene: &Scene) -> MessageView {
         _ => {}
     }
     message
+}
+
+/// Whether a follower rejects a request only because that has overtaken the one before it. The missing entry is then
+/// on its way, or has arrived since.
+fn is_needless_rejection(message: &MessageView, scene: &Scene) -> bool {
+    let was_overtaken = |other: &MessageView| {
+        matches!(other.kind, MessageKind::Entries(_))
+            && (other.from, other.to) == (message.to, message.from)
+            && other.sent_us < message.sent_us
+            && !other.lost
+    };
+    let log_end = |server: u64| {
+        let tail = scene.activity.tails.get(server as usize - 1)?;
+        Some((tail.last_index, tail.entries.last()?.term))
+    };
+    let has_caught_up = || log_end(message.from).is_some() && log_end(message.from) == log_end(message.to);
+    let is_from_same_term = || scene.servers[message.to as usize - 1].term == message.term;
+    message.kind == MessageKind::Rejected
+        && is_from_same_term()
+        && (scene.messages.iter().any(was_overtaken) || has_caught_up())
 }
 
 /// The tally of an entry that cannot reach a majority would give away the answer to an open question.

@@ -294,3 +294,15 @@ fn a_written_line_is_on_time_after_any_wait() {
         }
     }
 }
+
+#[test]
+fn the_first_example_shows_no_rejection() {
+    let mut session = at_stop("one-log", 0);
+    let layers = session.scene().presentation().layers.unwrap();
+    let viewing = watch_after(&mut session, Action::NextStop);
+    let scenes = || viewing.lines.iter().flat_map(|line| &line.scenes);
+    let has_rejection = |scene: &Scene| scene.messages.iter().any(|message| message.kind.is_refusal());
+    // A heartbeat overtakes x=1 on its way to one follower.
+    assert!(scenes().any(|scene| has_rejection(scene)));
+    assert!(!scenes().any(|scene| has_rejection(&layers.ring_of(scene))));
+}
