@@ -178,6 +178,8 @@ pub enum EventKind {
     Restored {
         /// The last entry in the snapshot.
         last: Position,
+        /// The first and the last of the entries that the log has lost although the snapshot does not stand for them.
+        discarded: Option<(Index, Index)>,
     },
     /// The server may answer a read from its state machine.
     ReadReady {

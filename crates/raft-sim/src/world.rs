@@ -95,11 +95,17 @@ struct InputCause {
     event: EventId,
     /// The client request that the node is handling, if any.
     request: Option<(ClientId, Serial)>,
+    /// If the node gets part of a snapshot: the first and the last of its entries that the snapshot does not stand for.
+    outside_snapshot: Option<(Index, Index)>,
 }
 
 impl From<EventId> for InputCause {
     fn from(event: EventId) -> InputCause {
-        InputCause { event, request: None }
+        InputCause {
+            event,
+            request: None,
+            outside_snapshot: None,
+        }
     }
 }
 

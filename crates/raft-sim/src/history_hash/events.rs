@@ -27,7 +27,8 @@ variants!(EventKind {
     14 = Refused { why },
     15 = Because(reason),
     16 = Violated(violation),
-    17 = Restored { last },
+    // `discarded` follows from the entries written so far.
+    17 = Restored { last; discarded },
     18 = ReadReady { id, index },
     19 = ReadRefused { id, why },
     20 = Called { client, serial, operation },

@@ -35,7 +35,7 @@ impl World {
                 Effect::Persist { seq, write } => self.persist(pos, seq, write, led_before, cause.event, observer),
                 Effect::Send { message, after } => self.send_after(pos, message, after, cause.event, observer),
                 Effect::Apply { index, entry } => self.apply(pos, index, &entry, cause.event, observer),
-                Effect::Restore { snapshot } => self.restore(pos, &snapshot, cause.event, observer),
+                Effect::Restore { snapshot } => self.restore(pos, &snapshot, cause, observer),
                 Effect::Proposed { index, term } => {
                     self.emit(caused_by, server, EventKind::Proposed { index, term }, observer);
                     self.await_write(pos, index, term, cause.request);
@@ -217,7 +217,7 @@ impl World {
     }
 
     /// Restores the state machine from a snapshot.
-    fn restore(&mut self, pos: usize, snapshot: &Snapshot, cause: EventId, observer: &mut dyn Observer) {
+    fn restore(&mut self, pos: usize, snapshot: &Snapshot, cause: InputCause, observer: &mut dyn Observer) {
         let id = self.servers[pos].id();
         let running = self.servers[pos]
             .running
@@ -225,6 +225,10 @@ impl World {
             .expect("only a running node restores");
         running.state = kv::Store::restore(&snapshot.data);
         let last = snapshot.last;
+        // A log that has the snapshot's last entry keeps the entries after it.
+        let discarded = cause
+            .outside_snapshot
+            .filter(|&(first, _)| running.node.log().get(first).is_none());
 
         // A snapshot does not say whether the pending writes at its indexes were applied. Old recordings run without
         // `former_leaders_answer`: those writes are then forgotten, and their clients time out and retry.
@@ -233,7 +237,12 @@ impl World {
         }
 
         self.applied_max = self.applied_max.max(last.index);
-        let restored = self.emit(Some(cause), Some(id), EventKind::Restored { last }, observer);
+        let restored = self.emit(
+            Some(cause.event),
+            Some(id),
+            EventKind::Restored { last, discarded },
+            observer,
+        );
         self.check_properties(restored, observer, |properties, servers, found| {
             properties.snapshot_installed(restored);
             // The snapshot may have replaced the whole log.

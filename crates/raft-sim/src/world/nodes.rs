@@ -3,7 +3,7 @@
 //! Throughout, `pos` is a server's position in `World::servers`, and `cause` is the event that led to the call. A node
 //! sees only its server's clock, so times are converted on the way in and deadlines on the way out.
 
-use raft_core::{Effects, Index, Input, Instant, MissingRules, Node, Retention, Role, Term};
+use raft_core::{Body, Effects, Index, Input, Instant, MissingRules, Node, Position, Retention, Role, Term};
 
 use super::{InputCause, World};
 use crate::server::NodeTimer;
@@ -43,7 +43,12 @@ impl World {
         cause: impl Into<InputCause>,
         observer: &mut dyn Observer,
     ) {
-        let cause = cause.into();
+        let mut cause = cause.into();
+        if let Some(Input::Message(message)) = &input
+            && let Body::InstallSnapshot(chunk) = &message.body
+        {
+            cause.outside_snapshot = self.entries_outside_snapshot(pos, chunk.last);
+        }
         let wants_missing_rules = observer.wants_missing_rules();
         self.run_node(pos, cause, observer, |node, now, effects| {
             let missing = if wants_missing_rules {
@@ -58,6 +63,23 @@ impl World {
             missing
         });
         self.maybe_take_snapshot(pos, cause.event, observer);
+    }
+
+    /// The end of a server's log, from the first entry that a snapshot up to `last` does not stand for. A snapshot
+    /// keeps no single entries, but they were all committed, so the property checker knows them.
+    fn entries_outside_snapshot(&self, pos: usize, last: Position) -> Option<(Index, Index)> {
+        let log = self.servers[pos].log();
+        let committed_term = |index| self.properties.as_ref()?.committed().term_at(index);
+        let first = if log.position_at(last.index) == Some(last) {
+            last.index.next()
+        } else {
+            let mut entries = log.iter_from(log.first_index());
+            let conflict = entries.find(|&(index, entry)| {
+                index >= last.index || committed_term(index).is_some_and(|term| term != entry.term)
+            });
+            conflict?.0
+        };
+        (first <= log.last_index()).then_some((first, log.last_index()))
     }
 
     /// Makes one call to a node and carries out the effects. `call` returns the *missing rules*: the switched-off rules

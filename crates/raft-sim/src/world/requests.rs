@@ -42,8 +42,8 @@ impl World {
             }
         };
         let cause = InputCause {
-            event: delivered,
             request: Some((client, serial)),
+            ..delivered.into()
         };
         self.call_node(pos, Some(input), cause, observer);
     }

@@ -103,7 +103,7 @@ impl WriteWatcher<'_> {
             | EventKind::Returned { client, serial, .. } => self.write.is_request(*client, *serial),
             EventKind::Applied { index, .. } => self.indexes.contains(index),
             // A server can also get the write as part of a snapshot.
-            EventKind::Restored { last } => self.indexes.iter().any(|index| *index <= last.index),
+            EventKind::Restored { last, .. } => self.indexes.iter().any(|index| *index <= last.index),
             EventKind::WriteIssued {
                 seq,
                 entries: Some((first, last)),

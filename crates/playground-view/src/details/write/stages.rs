@@ -333,7 +333,7 @@ fn learned_by_others(events: &[Event], entry: &AppendedEntry, except: NodeId) ->
     for event in events {
         let has_entry = match event.kind {
             EventKind::Applied { index, term, .. } => (index, term) == (entry.index, entry.term),
-            EventKind::Restored { last } => is_committed && last.index >= entry.index,
+            EventKind::Restored { last, .. } => is_committed && last.index >= entry.index,
             _ => false,
         };
         if let Some(server) = event.server

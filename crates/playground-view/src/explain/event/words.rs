@@ -117,7 +117,7 @@ pub fn generic_text(event: &Event) -> Text {
         EventKind::Proposed { index, .. } => events::proposed(server, index.0),
         EventKind::Refused { .. } if event.server.is_none() => story::no_leader(),
         EventKind::Refused { .. } => story::rejected_request(server),
-        EventKind::Restored { last } => events::restored(server, last.index.0),
+        EventKind::Restored { last, .. } => events::restored(server, last.index.0),
         EventKind::ReadReady { .. } => events::read_ready(server),
         EventKind::ReadRefused { .. } => events::read_refused(server),
         EventKind::Because(reason) => Decision::of(NodeId(server), reason).what,
