@@ -114,6 +114,8 @@ type Put = (Arc<str>, Arc<str>);
 pub(crate) struct EventTally {
     /// The epoch in which new events are counted.
     epoch: Epoch,
+    /// Whether they belong to the election that `leader:` asks for.
+    pub(crate) is_in_opening: bool,
     /// For each registered kind of event: how often it has happened, by the servers involved.
     counts: HashMap<CountKey, HashMap<EventServers, Count>>,
     messages: Vec<WatchedMessages>,

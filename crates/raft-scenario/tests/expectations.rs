@@ -112,6 +112,19 @@ fn double_negation_cancels_out() {
 }
 
 #[test]
+fn a_count_that_spans_two_waits_is_not_said_to_lie_before_them() {
+    let script = "at 0 ms: crash S3 for 10 ms\nwhen S3 restarted\n+50 ms: crash S3\nwhen S3 crashed 2 times";
+    let play = Scenario::parse(&format!("{HEAD}servers: 3\npatience: 1 s\n{script}"))
+        .unwrap()
+        .play();
+    let message = play.failures[0].to_string();
+    assert!(
+        message.contains("only with events from before the last \"when\" ended"),
+        "{message}"
+    );
+}
+
+#[test]
 fn failure_reports_timing_and_cluster_state() {
     let script = "at 10 ms: time out S1; crash S3\n\
         when S1 leads: write x=1 by c1\n\

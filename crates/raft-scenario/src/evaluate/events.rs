@@ -180,6 +180,8 @@ pub(super) struct Readings {
 pub(super) enum Reading {
     /// Any server, or none.
     Unrestricted,
+    /// Any server, once the leader that `leader:` names is in place. To the author, that one has never been a follower.
+    AfterOpening,
     Servers(Vec<NodeId>),
     /// Any server that had the role when the event happened.
     AtTheTime(Role),
@@ -240,6 +242,7 @@ impl Reading {
         match (self, participant) {
             (Reading::Unrestricted, _) => true,
             (_, None) => false,
+            (Reading::AfterOpening, Some(server)) => !server.is_in_opening,
             (Reading::Servers(ids), Some(server)) => ids.contains(&server.id),
             (Reading::AtTheTime(Role::Up(role)), Some(server)) => server.role == *role,
             (Reading::AtTheTime(Role::Down), Some(server)) => server.is_down,
@@ -260,7 +263,7 @@ impl Role {
         };
         match (self, event) {
             // Every campaign begins with a follower, even if the server has another role by the time of these events.
-            (Role::Up(Follower), Event::BecameCandidate | Event::Elected(_)) => Some(Reading::Unrestricted),
+            (Role::Up(Follower), Event::BecameCandidate | Event::Elected(_)) => Some(Reading::AfterOpening),
             (_, Event::Restarted)
             | (Role::Up(_), Event::Crashed | Event::WriteFailed)
             | (Role::Up(Candidate), Event::Elected(_) | Event::Conceded | Event::MetHigherTerm)

@@ -27,6 +27,7 @@ impl ScriptRunner {
     /// sent and the network will not lose anyway, oldest first.
     fn count_events(&mut self, first: usize) -> Vec<InFlight> {
         let mut sent = self.messages_sent();
+        self.tally.is_in_opening = self.opening.is_some();
         self.tally.count(&self.events[first..], &sent, &self.world);
         if !self.keeps_events {
             self.events.truncate(first);

@@ -66,7 +66,10 @@ impl EventTally {
     }
 
     fn servers_before(&self, on: Option<NodeId>, peer: Option<NodeId>) -> EventServers {
-        let before = |id| self.latest.participants.before(id);
+        let before = |id| Participant {
+            is_in_opening: self.is_in_opening,
+            ..self.latest.participants.before(id)
+        };
         EventServers {
             on: on.map(before),
             peer: peer.map(before),
@@ -106,6 +109,10 @@ impl EventTally {
                     self.add_event(ServerEvent::CommittedWrite(key, value), event);
                 }
             }
+            EventKind::Restored {
+                discarded: Some((first, last)),
+                ..
+            } => self.count_removal(event, last.0 + 1 - first.0),
             EventKind::Refused { .. } | EventKind::ReadRefused { .. } => {
                 self.add_event(ServerEvent::Refused, event);
             }
@@ -198,10 +205,7 @@ impl EventTally {
                 by: EntriesRejection::LowerTerm { .. },
             } => (ServerEvent::RejectedTerm, Some(from)),
             Reason::EntriesRejected { from, .. } => (ServerEvent::RejectedEntries, Some(from)),
-            Reason::EntriesAccepted { truncated, .. } if truncated > 0 => {
-                self.add_event(ServerEvent::Truncated(None), event);
-                (ServerEvent::Truncated(Some(truncated)), None)
-            }
+            Reason::EntriesAccepted { truncated, .. } if truncated > 0 => return self.count_removal(event, truncated),
             Reason::CommitHeld { .. } => (ServerEvent::HeldCommitBack, None),
             Reason::SnapshotInstalled { .. } => (ServerEvent::InstalledSnapshot, None),
             Reason::QuorumLost { .. } => {
@@ -219,6 +223,11 @@ impl EventTally {
             _ => return,
         };
         self.add_event_with_peer(kind, event, peer);
+    }
+
+    fn count_removal(&mut self, event: &Event, entries: u64) {
+        self.add_event(ServerEvent::Truncated(None), event);
+        self.add_event(ServerEvent::Truncated(Some(entries)), event);
     }
 
     /// Remembers the denials that can explain why a server has not been elected.

@@ -17,6 +17,8 @@ pub(crate) struct Participant {
     /// For a server that is down, the role in which it crashed.
     pub(crate) role: PastRole,
     pub(crate) is_down: bool,
+    /// Whether the event belongs to the election that `leader:` asks for.
+    pub(crate) is_in_opening: bool,
 }
 
 /// Each server as it was before the events that are being counted, because an event can end its server's role.
@@ -30,6 +32,7 @@ impl Participants {
             id,
             role: PastRole::default(),
             is_down: false,
+            is_in_opening: false,
         })
     }
 
@@ -45,6 +48,7 @@ impl Participants {
             id,
             role,
             is_down: node.is_none(),
+            is_in_opening: false,
         }
     }
 
@@ -64,6 +68,7 @@ impl Participant {
             id,
             role: PastRole::Candidate,
             is_down: false,
+            is_in_opening: false,
         }
     }
 }
