@@ -152,6 +152,8 @@ pub struct Effect {
     pub lasts_us: u64,
     pub server: u64,
     pub kind: EffectKind,
+    /// Whether this is a victory or a commit that a rule would have prevented, had it been on.
+    pub breaks_rule: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -27,9 +27,9 @@ pub(super) struct Counter {
 }
 
 impl Counter {
-    fn of_votes(server: &ServerView, tally: Tally) -> Counter {
+    fn of_votes(scene: &Scene, server: &ServerView, tally: Tally) -> Counter {
         Counter {
-            note: votes_note(server, &tally),
+            note: votes_note(scene, server, &tally),
             tally,
             is_settled: false,
         }
@@ -72,7 +72,7 @@ impl Picture {
             if !is_emphasized(EffectKind::Elected) {
                 return Some(counter_with_late_votes(scene, server, votes));
             }
-            return Some(Counter::of_votes(server, votes));
+            return Some(Counter::of_votes(scene, server, votes));
         }
 
         if let Some(commit) = activity.commits.iter().find(is_own)
@@ -89,7 +89,7 @@ impl Picture {
             && !has_follower_copy(copies)
             && let Some(votes) = &copies.winning_votes
         {
-            return Some(Counter::of_votes(server, votes.clone()));
+            return Some(Counter::of_votes(scene, server, votes.clone()));
         }
 
         let is_settled = copies.outlook == Outlook::Committed && !copies.is_stranded;
@@ -125,7 +125,7 @@ impl Picture {
                 if let [group] = &copies.tally.groups[..] {
                     wordings.insert(0, words::committed_with(&entry, group.count()));
                 }
-                Note::new(success_color(server), wordings)
+                Note::new(success_color(scene, server), wordings)
             }
             Outlook::OldTerm => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
             Outlook::Waiting => self.replication_note(&entry, copies),
@@ -185,7 +185,7 @@ fn has_follower_copy(copies: &Copies) -> bool {
 
 /// A candidate's votes. If its voters differ from the cluster's, the longest wording also says how many it has.
 fn candidate_counter(scene: &Scene, server: &ServerView, tally: Tally) -> Counter {
-    let mut counter = Counter::of_votes(server, tally);
+    let mut counter = Counter::of_votes(scene, server, tally);
     if server.electorate != scene.activity.electorate
         && let [group] = &counter.tally.groups[..]
         && !is_saving_vote(server)
@@ -210,7 +210,7 @@ fn counter_with_late_votes(scene: &Scene, leader: &ServerView, mut tally: Tally)
             mark.state = VoteState::Granted;
         }
     }
-    let note = votes_note(leader, &tally);
+    let note = votes_note(scene, leader, &tally);
     Counter {
         tally,
         note: Note { color: MUTED, ..note },
@@ -224,14 +224,14 @@ fn is_saving_vote(server: &ServerView) -> bool {
     votes.any(|mark| mark.from == server.id && mark.state == VoteState::Pending)
 }
 
-fn votes_note(server: &ServerView, tally: &Tally) -> Note {
+fn votes_note(scene: &Scene, server: &ServerView, tally: &Tally) -> Note {
     if is_saving_vote(server) {
         return Note::new(INK, [words::saving_vote(), ring::writing_own_vote()]);
     }
     let first_group = tally.groups.first();
     let count = first_group.map_or(0, TallyGroup::count);
     let needed = first_group.map_or(0, |group| group.needed);
-    let won_color = success_color(server);
+    let won_color = success_color(scene, server);
     match (server.role, &tally.groups[..]) {
         (Role::Leader, [_old, _new]) => Note::new(won_color, [words::won_both()]),
         (Role::Leader, _) => Note::new(won_color, [words::won(count)]),
@@ -241,9 +241,16 @@ fn votes_note(server: &ServerView, tally: &Tally) -> Note {
     }
 }
 
-/// The color for a won election or a commit. It is neutral if the server has violated one of Raft's guarantees.
-fn success_color(server: &ServerView) -> Shade {
-    if server.violates_property { INK } else { GOOD }
+/// The color for a won election or a commit. It is neutral if the server has just broken a rule, or has violated one of
+/// Raft's guarantees.
+fn success_color(scene: &Scene, server: &ServerView) -> Shade {
+    let mut effects = scene.activity.effects.iter();
+    let breaks_rule = effects.any(|effect| effect.server == server.id && effect.breaks_rule);
+    if breaks_rule || server.violates_property {
+        INK
+    } else {
+        GOOD
+    }
 }
 
 /// Gives the counts among both the old and the new voters, since joint consensus needs a majority of each.

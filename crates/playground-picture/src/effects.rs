@@ -187,7 +187,8 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
         EffectKind::Committed { index } => {
             let next = scene.activity.tails[effect.server as usize - 1].get(index.saturating_add(1));
             let is_latest = next.is_none_or(|entry| entry.state != EntryState::Committed);
-            role == Role::Leader && !server.violates_property && is_latest && layers.has(Layer::Commits)
+            let is_sound = !server.violates_property && !effect.breaks_rule;
+            role == Role::Leader && is_sound && is_latest && layers.has(Layer::Commits)
         }
         EffectKind::Refused | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => role != Role::Crashed,
         EffectKind::ClockJumped { .. } | EffectKind::DiskErased | EffectKind::Overwritten { .. } => true,

@@ -5,7 +5,7 @@
 
 use playground_model::activity::{ROUTINE_EFFECTS, calmed};
 use playground_model::{Effect, EffectKind, EntryState, TAIL_ENTRIES};
-use raft_core::{Log, NodeId, Reason};
+use raft_core::{Log, NodeId, Reason, Rule};
 use raft_sim::{Command, Event, EventKind, Timeline, kv};
 
 use super::tails::entry_view;
@@ -62,7 +62,10 @@ fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Opti
         _ => event.server?,
     };
     let kind = effect_kind(timeline, event, server, known)?;
+    let is_success = matches!(kind, EffectKind::Elected | EffectKind::Committed { .. });
     Some(Effect {
+        // Without a no-op, the victory itself is still in order.
+        breaks_rule: is_success && event.missing_rule.is_some_and(|rule| rule != Rule::NoOpPerTerm),
         at_us: event.at.0,
         lasts_us: duration_us(&kind),
         server: server.0,
@@ -93,13 +96,11 @@ fn effect_kind(timeline: &Timeline, event: &Event, server: NodeId, known: &[Effe
         EventKind::Because(Reason::MajorityMatched { index, .. }) => EffectKind::Committed { index: index.0 },
         EventKind::Because(Reason::EntriesAccepted {
             truncated: count @ 1.., ..
-        }) => {
-            if age_us(timeline, event)? >= OVERWRITTEN_US {
-                return None;
-            }
-            known_overwrite(known, event, server)
-                .or_else(|| find_overwritten_entries(timeline, event, server, count))?
-        }
+        }) => overwrite(timeline, event, server, count, known)?,
+        EventKind::Restored {
+            discarded: Some((first, last)),
+            ..
+        } => overwrite(timeline, event, server, last.0 + 1 - first.0, known)?,
         EventKind::Because(Reason::EntriesAccepted {
             matched,
             appended: appended @ 1..,
@@ -124,6 +125,14 @@ fn age_us(timeline: &Timeline, event: &Event) -> Option<u64> {
     Some(timeline.events().last()?.at.since_us(event.at))
 }
 
+/// The effect of an event that has deleted the last `count` entries of a log, unless it is over.
+fn overwrite(timeline: &Timeline, event: &Event, server: NodeId, count: u64, known: &[Effect]) -> Option<EffectKind> {
+    if age_us(timeline, event)? >= OVERWRITTEN_US {
+        return None;
+    }
+    known_overwrite(known, event, server).or_else(|| find_overwritten_entries(timeline, event, server, count))
+}
+
 /// The overwrite that an earlier scene found for this event. Reusing it saves a replay.
 fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<EffectKind> {
     let effect = known.iter().find(|effect| {
@@ -135,16 +144,17 @@ fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<Ef
 /// A server's log just before `event`, found by replaying the history.
 pub(crate) fn log_before(timeline: &Timeline, event: &Event, server: NodeId) -> Option<Log<kv::Command>> {
     let mut cursor = timeline.cursor_before(event.at);
-    let mut before: Log<kv::Command> = cursor.world().server(server)?.log().clone();
+    // The server may have joined since then.
+    let mut before = cursor.world().server(server).map(|found| found.log().clone());
     timeline.advance_cursor(&mut cursor, event.at, |world, passed| {
         if passed.step < event.step
             && passed.server == Some(server)
             && let Some(found) = world.server(server)
         {
-            before = found.log().clone();
+            before = Some(found.log().clone());
         }
     });
-    Some(before)
+    before
 }
 
 /// Finds the `count` entries that `event` deleted from a server's log. They are gone from the current world.

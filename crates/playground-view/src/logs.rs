@@ -11,7 +11,7 @@ use raft_core::{Index, Node, NodeId, Payload, Rule, Snapshot, Term};
 use raft_sim::{World, kv};
 
 use super::differences;
-use crate::queries::{known_members, leader_node};
+use crate::queries::{authority, known_members, leader_node};
 
 /// Builds the rows and remembers which leader they were compared with.
 #[derive(Debug, Default)]
@@ -30,7 +30,7 @@ impl LogRowBuilder {
             .collect();
 
         // The previous rows' differences can be reused only if they were found against the same leader.
-        let leader = leader.map(Node::id);
+        let leader = authority(world).map(Node::id);
         let is_same_leader = self.compared_with == leader;
         self.compared_with = leader;
         if let Some(leader) = leader {

@@ -9,6 +9,13 @@ pub fn leader_node(world: &World) -> Option<&Node<kv::Command>> {
     world.server(world.leader()?)?.node()
 }
 
+/// The leader whose log the others must match. There is none if a later leader has written an entry, even if that one
+/// has crashed since: its entries may be committed.
+pub(crate) fn authority(world: &World) -> Option<&Node<kv::Command>> {
+    let mut last_terms = world.servers().iter().map(|server| server.log().last_position().term);
+    leader_node(world).filter(|leader| last_terms.all(|term| term <= leader.current_term()))
+}
+
 /// The number of clients in the automatic workload. The user's clients have higher numbers.
 pub fn workload_clients(world: &World) -> u64 {
     world.config().workload.as_ref().map_or(0, |workload| workload.clients)

@@ -4,12 +4,12 @@ use playground_model::{EntryState, EntryView, LogTail, MemberChange, label};
 use raft_core::{Entry, Index, Node, Payload};
 use raft_sim::{Server, World, kv};
 
-use super::queries::{known_members, leader_node, shows_only_terms};
+use super::queries::{authority, known_members, shows_only_terms};
 
 pub(super) fn tails(world: &World) -> Vec<LogTail> {
     let last_index = |server: &Server| server.log().last_index().0;
     let longest = world.servers().iter().map(last_index).max().unwrap_or(0);
-    let leader = leader_node(world);
+    let leader = authority(world);
     world
         .servers()
         .iter()

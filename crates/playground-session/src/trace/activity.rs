@@ -19,7 +19,7 @@ use raft_trace_check::{EntryId, Role as TracedRole, Server, ServerId, State};
 use super::PreparedRun;
 use super::logs::entry_label;
 use super::overview::{Note, NoteKind};
-use super::ring::{can_answer, electorate, leaders};
+use super::ring::{authority, can_answer, electorate, leaders};
 
 /// An effect lasts for the run's duration divided by this number.
 const EFFECTS_PER_RUN: u64 = 133;
@@ -34,7 +34,7 @@ pub(super) fn activity(run: &PreparedRun, state: &State) -> Activity {
     // Servers can disagree about the voters. Trust the newest leader, or else the server with the longest log.
     let best_informed = leader.or_else(|| state.servers().iter().max_by_key(|server| server.log.last_index()));
     Activity {
-        tails: log_tails(run, state, leader),
+        tails: log_tails(run, state, authority(run, state)),
         copies: leaders.iter().filter_map(|&id| count_copies(run, state, id)).collect(),
         electorate: best_informed
             .map(|server| electorate(run, state, server))
@@ -208,6 +208,7 @@ fn effect_of(run: &PreparedRun, note: &Note, lasts_us: u64) -> Option<Effect> {
         _ => return None,
     };
     Some(Effect {
+        breaks_rule: false,
         at_us: event.at_us,
         lasts_us,
         server: u64::from(event.server.0) + 1,

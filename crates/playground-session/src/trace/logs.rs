@@ -8,7 +8,7 @@ use playground_text::Arg;
 use raft_trace_check::{Entry, EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
-use super::ring::leaders;
+use super::ring::authority;
 
 /// Longer labels are shortened. The tooltip shows the full content.
 const LABEL_EMS_MAX: f64 = 8.0;
@@ -29,7 +29,7 @@ struct TraceEntries {
 
 impl SharedLogs {
     pub(super) fn rows(&mut self, run: &PreparedRun, state: &State) -> Vec<LogRow> {
-        let leader = leaders(state).first().map(|id| &state.servers()[*id as usize - 1].log);
+        let leader = authority(run, state).map(|leader| &leader.log);
         let rows = (1..).zip(state.servers());
         rows.map(|(id, server)| self.row(run, id, server, leader)).collect()
     }

@@ -30,6 +30,16 @@ pub(super) fn leaders(state: &State) -> Vec<u64> {
     leaders.into_iter().map(|(id, _)| id).collect()
 }
 
+/// The leader whose log the others must match. There is none if a later leader has written an entry.
+pub(super) fn authority<'a>(run: &PreparedRun, state: &'a State) -> Option<&'a TracedServer> {
+    let leader = &state.servers()[*leaders(state).first()? as usize - 1];
+    let last_term = |server: &TracedServer| run.history.entry(server.log.get(server.log.last_index())?).term;
+    let mut last_terms = state.servers().iter().filter_map(last_term);
+    last_terms
+        .all(|term| leader.term.is_none_or(|own| term <= own))
+        .then_some(leader)
+}
+
 /// The links between the servers. Empty if there are too many to tell apart.
 pub(super) fn links(run: &PreparedRun, state: &State) -> Vec<LinkView> {
     let servers = state.servers().len();
