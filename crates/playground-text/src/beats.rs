@@ -119,6 +119,8 @@ crate::texts! {
     campaigns_after_wait(who: List) = "{who} {who|finishes|finish} waiting and {who|asks|ask} for votes.", "{who} 等待结束，请求投票。";
     campaigns_after_pre_vote(who: List) = "With enough pre-votes, {who} {who|starts|start} a real election.", "{who} 的预投票过半，正式发起选举。";
     campaigns_alone(who: List) = "{who} is the only voter and votes for itself.", "只有 {who} 有投票权，它投票给自己。";
+    campaigns_on_stalled_disk(who: List) = "{who} {who|becomes|become} {who|a candidate|candidates}, but {who|its disk is|their disks are} stalled.",
+        "{who} 成为 Candidate，可是磁盘卡住了。";
     takes_over(who: List) = "{who} {who|is|are} told to take over and {who|asks|ask} for votes.", "{who} 受命接任，请求投票。";
     asks_for_pre_votes(who: List) = "{who} {who|times|time} out and first {who|asks|ask} for pre-votes.", "{who} 超时，先发起预投票。";
     waits_to_campaign(who: List, term) = "{who} {who|times|time} out, {who|moves|move} to term {term} and {who|waits|wait}.",
@@ -132,10 +134,12 @@ crate::texts! {
         "{who} 已经投过票，拒绝 {whom}。";
     denies_old_log(who: List, whom: List) = "{who} {who|refuses|refuse} to vote for {whom}, whose log is behind.",
         "{whom} 的日志落后，{who} 拒绝投票。";
-    denies_old_report(who: List, whom: List) = "{who} {who|refuses|refuse} {whom}, whose saved log was behind when it asked.",
-        "{whom} 拉票时已落盘的日志落后，{who} 拒绝投票。";
+    denies_old_report(who: List, whom: List) = "{who} {who|refuses|refuse} {whom}, whose request names an older log.",
+        "{whom} 请求里报的日志更旧，{who} 拒绝投票。";
+    denies_late(who: List, whom: List) = "{who} {who|refuses|refuse} a late vote request from {whom}.",
+        "{whom} 的投票请求迟到了，{who} 拒绝。";
     denies(who: List, whom: List) = "{who} {who|refuses|refuse} to vote for {whom}.", "{who} 拒绝投票给 {whom}。";
-    defends_leader(who: List, whom: List) = "{who} {who|stands|stand} by the current leader and {who|refuses|refuse} {whom}.",
+    defends_leader(who: List, whom: List) = "{who} still {who|knows|know} of a leader and {who|refuses|refuse} {whom}.",
         "{who} 认为 Leader 还在，拒绝 {whom}。";
     /// More votes may be on their way, and the line before may have named them all.
     wins(who: List, votes) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader.", "{who} 凑够 {votes} 票，当选 Leader。";
@@ -144,13 +148,12 @@ crate::texts! {
     wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，成为任期 {term} 的 Leader。";
     gives_way(who: List, whom: List) = "{who} {who|hears|hear} from the leader, {whom}, and {who|gives|give} up.",
         "{who} 收到 Leader {whom} 的消息，放弃竞选。";
-    adopts_term(who: List, term) =
-        "Refused, {who} only {who|catches|catch} up to the others’ term {term}.",
-        "{who} 被拒绝，只是跟上了其他节点的任期 {term}。";
+    adopts_term(who: List, term) = "Refused, {who} only {who|catches|catch} up to term {term}.",
+        "{who} 被拒绝，只是跟上了任期 {term}。";
     steps_down(who: List, term) = "{who} learns of term {term} and steps down.", "{who} 得知任期 {term} 已经开始，退位。";
     steps_down_and_drops(who: List, term, things: List) = "{who} learns of term {term}, steps down and deletes {things}.",
         "{who} 得知任期 {term} 已经开始，退位并删除{things}。";
-    loses_quorum(who: List) = "{who} hears from no majority and steps down.", "{who} 联系不上过半节点，主动退位。";
+    loses_quorum(who: List) = "{who} gets too few replies for a majority and steps down.", "{who} 收不到过半节点的回复，主动退位。";
     ignores_outsider(who: List, whom: List) = "{who} {who|ignores|ignore} {whom}, which is not a member.", "{whom} 不是集群成员，{who} 不予理会。";
     hears_heartbeat(who: List, whom: List) = "A heartbeat from {whom} reaches {who}.", "{who} 收到 {whom} 的心跳。";
     ignores_old_message(who: List, term) = "{who} {who|ignores|ignore} a message from term {term}.", "{who} 忽略任期 {term} 的过期消息。";
@@ -159,9 +162,13 @@ crate::texts! {
 
     replicates(who: List, things: List) = "{who} appends {things} and sends {things|it|them} to its followers.",
         "{who} 追加{things}，并发给 Follower。";
+    replicates_to_some(who: List, things: List) = "{who} appends {things} and sends {things|it|them} out.",
+        "{who} 追加{things}，随即发出。";
     /// For a picture without logs.
     passes_on(who: List, things: List) = "{who} passes {things} on to its followers.", "{who} 把{things}发给 Follower。";
-    appends_again(who: List, things: List) = "The retry puts {things} in {who}’s log once more.", "重试让 {who} 的日志里又多了一个{things}。";
+    passes_on_to_some(who: List, things: List) = "{who} passes {things} on.", "{who} 把{things}转发出去。";
+    appends_again(who: List, things: List) = "{who} gets the same request again and appends {things} once more.",
+        "{who} 又收到同一个请求，再次追加{things}。";
     appends(who: List, things: List) = "{who} {who|appends|append} {things}.", "{who} 追加{things}。";
     receives(who: List, things: List) = "{who} {who|receives|receive} {things}.", "{who} 收到{things}。";
     overwrites(who: List, things: List, whom: List) = "{who} {who|replaces|replace} {things} with {whom}’s entries.",
@@ -175,7 +182,7 @@ crate::texts! {
     goes_back(who: List, whom: List, index) = "{who} goes back and sends {whom} its log from entry {index}.",
         "{who} 往回退，从条目 {index} 起重发给 {whom}。";
     commits(who: List, things: List) = "Once a majority has {things}, {who} commits {things|it|them}.", "过半节点存下{things}后，{who} 提交。";
-    commits_range(who: List, things: List) = "{who} commits {things} once a majority has caught up.", "过半节点存下{things}后，{who} 一并提交。";
+    commits_range(who: List, things: List) = "With copies on a majority, {who} commits {things}.", "副本已经过半，{who} 提交{things}。";
     commits_lost_copy(who: List, things: List) = "{who} commits {things}, counting a copy that is gone.", "{who} 算上一个已丢失的副本，提交了{things}。";
     commits_with_no_op(who: List, things: List) = "{who} commits its no-op, and with it {things}.", "{who} 提交空条目，{things}随之提交。";
     holds_commit(who: List, things: List) = "{who} cannot commit {things} yet: it is from an older term.", "{things}来自旧任期，{who} 暂不能提交。";
@@ -185,15 +192,18 @@ crate::texts! {
 
     // Members and snapshots.
 
-    leaves_joint(who: List) = "Both majorities agree, so {who} moves on to the new members.", "新旧配置都已过半，{who} 转入新配置。";
+    leaves_joint(who: List) = "Once both majorities have the change, {who} moves on to the new members.",
+        "等新旧配置都有过半节点存下变更，{who} 转入新配置。";
     commits_members(who: List) = "{who} commits the membership change.", "{who} 提交成员变更。";
     adopts_members(who: List) = "{who} {who|appends|append} the membership change.", "{who} 追加成员变更条目。";
     resigns(who: List) = "{who} commits its removal from the voters and steps down.", "{who} 提交变更后不再有投票权，随即退位。";
     learns_removal(who: List) = "{who} {who|learns|learn} that {who|it is|they are} no longer in the cluster.", "{who} 得知自己已被移出集群。";
     abandons_transfer(who: List, whom: List) = "{who} gives up on the transfer to {whom}.", "{who} 放弃向 {whom} 移交领导权。";
     takes_snapshot(who: List, index) = "{who} {who|takes|take} a snapshot up to entry {index}.", "{who} 生成快照，截至条目 {index}。";
-    sends_snapshot(who: List, whom: List) = "{whom} {whom|is|are} too far behind, so {who} sends its snapshot.", "{whom} 落后太多，{who} 改发快照。";
+    sends_snapshot(who: List, whom: List) = "{who} sends {whom} its snapshot in place of compacted entries.",
+        "条目已被压缩，{who} 改向 {whom} 发送快照。";
     installs_snapshot(who: List, index) = "{who} {who|installs|install} the snapshot, up to entry {index}.", "{who} 安装快照，截至条目 {index}。";
+    steps_down_for_snapshot(who: List) = "{who} steps down and installs the snapshot.", "{who} 退位，安装快照。";
 
     // What the user has caused in free play.
 
@@ -255,8 +265,8 @@ crate::texts! {
     trusts_lease(who: List) = "{who} trusts a lease that has no margin", "{who} 相信了没留余量的租约";
     changes_members_early(who: List) = "{who} changes members before its first commit", "{who} 本任期还没提交过就变更成员";
     discards_log(who: List) = "{who} {who|discards|discard} the entries after the snapshot", "{who} 丢弃了快照之后的条目";
-    switches_late(who: List) = "{who} {who|applies|apply} a membership change only once it is committed", "成员变更要等提交了，{who} 才启用";
-    applies_twice(who: List) = "{who} applies the retried write a second time", "{who} 把重试的写入又执行了一遍";
+    switches_late(who: List) = "{who} {who|uses|use} a membership change only once it is committed", "成员变更要等提交了，{who} 才启用";
+    applies_twice(who: List) = "{who} applies the same write a second time", "{who} 把同一个写入又执行了一遍";
     times_out_in_step(who: List) = "{who} {who|times|time} out after a fixed wait", "{who} 等了固定的时间就超时";
     resets_timer(who: List) = "{who} {who|refuses|refuse} but still {who|resets its timer|reset their timers}", "{who} 拒绝投票，却重置了定时器";
     skips_no_op(who: List) = "{who} wins but appends no no-op", "{who} 当选后不追加空条目";

@@ -103,6 +103,8 @@ crate::texts! {
     /// The requests for `refused`.
     add_voter(server_to_add) = "add {server_to_add:name} as a voter", "把 {server_to_add:name} 加为投票成员";
     add_learner(server_to_add) = "add {server_to_add:name} as a learner", "把 {server_to_add:name} 加为 Learner";
+    promote(learner) = "promote {learner:name} to a voter", "把 {learner:name} 提升为投票成员";
+    demote(voter) = "demote {voter:name} to a learner", "把 {voter:name} 降为 Learner";
     remove_member(server_to_remove) = "remove {server_to_remove:name}", "移除 {server_to_remove:name}";
     replace_members(members: &str) = "replace the members with {members}", "把成员换成 {members}";
     transfer_leadership(to) = "transfer leadership to {to:name}", "向 {to:name} 移交领导权";

@@ -47,6 +47,7 @@ pub mod queries;
 pub mod questions;
 mod quorum;
 pub mod report;
+mod requests;
 mod script;
 pub mod sequence;
 mod servers;

@@ -1,7 +1,7 @@
 //! Finds the messages that belong to a happening: those that bring it about, and those that it sends.
 
 use playground_model::{Actor, MessageKind};
-use playground_view::explain::happening::{Happening, What};
+use playground_view::explain::happening::Happening;
 
 /// A message's whole way, in a simulated cluster.
 #[derive(Clone, Debug)]
@@ -29,7 +29,7 @@ pub(super) fn sent<'a>(flights: &'a [Flight], happening: &Happening) -> impl Ite
     if happening.what.is_about_sending() {
         sent.extend(flights.iter().filter(|flight| flight.decided_at_step == own_step));
     }
-    if happening.what == What::Replicates && sent.is_empty() {
+    if happening.what.is_replication() && sent.is_empty() {
         // A new leader sends a follower nothing more until its first request has been answered.
         for flight in flights.iter().filter(|flight| flight.decided_at_step > own_step) {
             let is_copy = matches!(flight.kind, MessageKind::Entries(_)) && happening.who == [flight.sender];

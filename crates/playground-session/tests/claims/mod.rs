@@ -9,7 +9,7 @@
 //!
 //! `rare.txt` has histories that a random reader rarely finds. In each of them, S1 times out at the start.
 //!
-//! `lines` judges the generated subtitles, which are about several steps each.
+//! `lines` judges the generated subtitles, which are about several steps each. `marks` judges colors and corners.
 //!
 //! For a longer run: `CLAIM_SEEDS=2000 cargo test -p playground-session --test integration claims:: -- --ignored`
 
@@ -19,6 +19,7 @@ mod claim;
 mod cluster;
 mod judge;
 mod lines;
+mod marks;
 mod oracle;
 mod page;
 mod reader;

@@ -40,6 +40,8 @@ pub(crate) struct Oracle {
     heard_readings: HashMap<NodeId, Vec<Instant>>,
     /// When a message last arrived, by receiver and sender.
     arrivals: HashMap<(NodeId, NodeId), Instant>,
+    /// The same for replies to AppendEntries.
+    replies: HashMap<(NodeId, NodeId), Instant>,
     read_starts: Vec<ReadStart>,
     first_members: Configuration,
     /// The servers whose disks have been erased.
@@ -118,6 +120,7 @@ impl Oracle {
             leader_heard_at: HashMap::new(),
             heard_readings: HashMap::new(),
             arrivals: HashMap::new(),
+            replies: HashMap::new(),
             read_starts: Vec::new(),
             erased: HashSet::new(),
             crashes: HashMap::new(),
@@ -213,6 +216,9 @@ impl Oracle {
     fn record_arrival(&mut self, server: NodeId, id: MessageId, at: Instant) {
         let message = &self.messages[&id].message;
         self.arrivals.insert((server, message.from), at);
+        if matches!(message.body, Body::AppendEntriesReply { .. }) && message.term == self.now.term(server) {
+            self.replies.insert((server, message.from), at);
+        }
 
         let is_from_leader = matches!(message.body, Body::AppendEntries(_) | Body::InstallSnapshot(_));
         if !is_from_leader {

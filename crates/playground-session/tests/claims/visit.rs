@@ -12,7 +12,7 @@ use raft_sim::Event;
 use super::claim::{Claim, Subject};
 use super::judge::Judge;
 use super::oracle::Oracle;
-use super::{page, reader};
+use super::{marks, page, reader};
 
 /// A session, and the oracle that follows it.
 pub(super) struct Visit {
@@ -50,6 +50,7 @@ impl Visit {
         let scene = self.session.scene();
         self.catch_up_and_check_story(&scene, judge)?;
         self.check_panels(&scene, judge)?;
+        marks::check(&scene, &self.oracle)?;
         judge.plant_faults(&self.oracle);
         self.check_suggested_steps(&scene)
     }

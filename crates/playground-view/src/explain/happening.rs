@@ -145,7 +145,8 @@ pub enum What {
     },
 
     // Replication.
-    Replicates,
+    /// A leader appends a write.
+    Replicates(Recipients),
     AppendsAgain,
     Appends(Load),
     Overwrites,
@@ -178,8 +179,10 @@ pub enum What {
         is_ordered: bool,
     },
     SendsSnapshot,
+    /// `things` names the entries that it discards.
     InstallsSnapshot {
         index: u64,
+        steps_down: bool,
     },
 
     // Upshots, which only free play tells.
@@ -220,6 +223,10 @@ pub enum Prelude {
     Transfer,
     /// There is nobody to ask.
     SoleVoter,
+    /// Any of these, but the requests wait for a disk that is stalled.
+    StalledDisk,
+    /// Servers time out together, but not from the same role or term.
+    Timeouts,
     /// Several terms without a winner. This and the next two are upshots.
     Failures,
     /// The same, and the server cannot reach a majority.
@@ -237,9 +244,20 @@ pub enum Denial {
     LogBehind,
     /// The request names the last entry that was on the candidate's disk. The log in the picture is not behind.
     ReportBehind,
+    /// The candidate has moved on, and the picture no longer shows why its request falls short.
+    Late,
     LeaderAlive,
     /// The server knows no leader, but one may still rely on it, as after a restart.
     Caution,
+}
+
+/// The followers to which a leader sends a new entry at once. It sends none to a follower whose log it is still
+/// probing, or whose window is full.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Recipients {
+    All,
+    Some,
+    None,
 }
 
 /// What some entries hold.
@@ -291,7 +309,7 @@ impl What {
             InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer | AdoptsTerm { .. } => Weight::TurningPoint,
             SplitsVote | CatchesUp { .. } => Weight::TurningPoint,
             Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => Weight::Stage,
-            Replicates | ConfirmsWrites | Retries | SendsSnapshot | IgnoresOutsider => Weight::Stage,
+            Replicates(_) | ConfirmsWrites | Retries | SendsSnapshot | IgnoresOutsider => Weight::Stage,
             ChecksLeadership | HoldsRead | UsesLease => Weight::Stage,
             HearsHeartbeat | AreLost | IgnoresOldMessage { .. } | Denies(Denial::Rival) => Weight::Routine,
             Appends(Load::Routine) | Commits(Load::Routine) => Weight::Routine,
@@ -336,6 +354,10 @@ impl What {
             )
     }
 
+    pub fn is_replication(&self) -> bool {
+        matches!(self, What::Replicates(_))
+    }
+
     pub fn commits_writes(&self) -> bool {
         matches!(self, What::Commits(Load::Writes) | What::CommitsWithNoOp)
     }
@@ -362,6 +384,7 @@ impl What {
                     | WaitsToCampaign { .. }
                     | GivesWay
                     | StepsDown { .. }
+                    | InstallsSnapshot { steps_down: true, .. }
                     | LosesQuorum
                     | Resigns
             )
@@ -384,7 +407,7 @@ impl What {
             || is_request
             || matches!(
                 self,
-                Votes { .. } | Denies(_) | Replicates | GoesBack { .. } | SendsSnapshot | Without(_, Deed::Other)
+                Votes { .. } | Denies(_) | Replicates(_) | GoesBack { .. } | SendsSnapshot | Without(_, Deed::Other)
             )
     }
 
@@ -407,7 +430,12 @@ impl Happening {
     }
 
     pub fn deletes_entries(&self) -> bool {
-        matches!(self.what, What::Overwrites | What::StepsDown { .. } | What::Without(..)) && !self.things.is_empty()
+        use What::*;
+        let may_delete = matches!(
+            self.what,
+            Overwrites | StepsDown { .. } | InstallsSnapshot { .. } | Without(..)
+        );
+        may_delete && !self.things.is_empty()
     }
 
     /// Whether a picture with these layers shows it. Messages do not count, because the log table has none.

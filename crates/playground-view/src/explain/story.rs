@@ -29,6 +29,7 @@ use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Configuration, Instant, NodeId, Reason};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timeline};
 
+use self::elections::VoteRequest;
 use self::majorities::Ballot;
 use self::network::notable_message;
 use self::replication::Append;
@@ -65,6 +66,7 @@ struct StateBefore {
     /// Messages in flight whose loss would get a line, with their descriptions and whether their link was cut.
     notable_messages: Vec<(MessageId, Text, bool)>,
     appends: Vec<Append>,
+    vote_requests: Vec<VoteRequest>,
     roles: Vec<(NodeId, Role)>,
     /// The running servers' configurations.
     configurations: Vec<(NodeId, Configuration)>,
@@ -88,6 +90,8 @@ impl StateBefore {
         self.notable_messages.extend(world.in_flight().filter_map(notable));
         self.appends.clear();
         self.appends.extend(world.in_flight().filter_map(Append::of));
+        self.vote_requests.clear();
+        self.vote_requests.extend(world.in_flight().filter_map(VoteRequest::of));
 
         let servers = world.servers().iter();
         self.roles.clear();

@@ -16,6 +16,7 @@ use raft_sim::{Command, Operation, RetryReason, World, kv};
 
 use crate::explain::flight;
 use crate::queries::shows_only_terms;
+use crate::requests::request_in_words;
 use crate::tails::member_change;
 
 /// More entries than this are given by their indexes.
@@ -90,7 +91,7 @@ pub(super) fn content(world: &World, message: &Message<kv::Command>, refusal: Op
 }
 
 /// Words a command as a request to a server, if it is one. A new membership is given by its voters only.
-pub(crate) fn operator_request(command: &Command) -> Option<Text> {
+pub(crate) fn operator_request(world: &World, command: &Command) -> Option<Text> {
     match command {
         Command::ChangeMembers {
             change: Change::Replace(members),
@@ -101,7 +102,7 @@ pub(crate) fn operator_request(command: &Command) -> Option<Text> {
         } => Some(words::set_voters(
             members.voters().iter().map(|id| story::server(id.0)).collect(),
         )),
-        _ => label::request_to_leader(command),
+        _ => request_in_words(world, command),
     }
 }
 

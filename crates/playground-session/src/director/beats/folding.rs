@@ -24,11 +24,13 @@ fn whole_write<'a>(begun: &Group<'a>, later: &[Group<'a>], flights: &[Flight]) -
     let first = begun[0];
     let leader = match first.what {
         What::Writes => &first.whom,
-        What::Replicates => &first.who,
+        What::Replicates(_) => &first.who,
         _ => return None,
     };
     let is_stage = |group: &&Group| match group[0].what {
-        What::Replicates | What::Commits(_) | What::CommitsWithNoOp | What::ConfirmsWrites => group[0].who == *leader,
+        What::Replicates(_) | What::Commits(_) | What::CommitsWithNoOp | What::ConfirmsWrites => {
+            group[0].who == *leader
+        }
         What::Appends(_) => flights::cause(flights, group[0]).is_some_and(|copy| *leader == [copy.sender]),
         // An overlapping write has been folded already, and may have taken this one's commit along.
         What::Writes => group
@@ -58,7 +60,7 @@ fn is_committed(write: &Happening, stages: &Group, flights: &[Flight]) -> bool {
     let mut later = stages.iter().filter(|stage| stage.moment > write.moment);
     if write.what == What::Writes {
         let request = flights::sent(flights, write).next().map(|request| request.id);
-        let append = later.find(|stage| stage.what == What::Replicates && stage.message == request);
+        let append = later.find(|stage| stage.what.is_replication() && stage.message == request);
         return append.is_some_and(|append| is_committed(append, stages, flights));
     }
     later.any(|stage| stage.what.commits_writes() && stage.who == write.who && last_index(stage) >= last_index(write))

@@ -1,7 +1,7 @@
 //! Chooses the happenings that get a line. Like ones in quick succession form a *group*, which shares a line.
 //!
-//! A group starts with the weight of its kind. It gains weight if the script has waited for it, and loses weight if
-//! its kind has come before. The heaviest groups are then told, each with its cause, up to a few lines.
+//! A group starts with the weight of its kind. It gains weight if the script has caused it or waited for it, and loses
+//! weight if its kind has come before. The heaviest groups are then told, each with its cause, up to a few lines.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -12,6 +12,7 @@ use raft_sim::Moment;
 
 use super::folding::{Group, fold_writes};
 use crate::director::cue::Footage;
+use crate::director::gesture::GestureKind;
 
 /// Like happenings within this many glances of the first one share its line. Actions must be at the same instant.
 const GROUP_GLANCES: u64 = 2;
@@ -27,6 +28,16 @@ fn lines_max(weight: Weight) -> usize {
     }
 }
 
+/// Decides between groups of equal weight, when a step has too many.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Standing {
+    /// Part of a write that comes before the plot.
+    SetsStage,
+    Ordinary,
+    /// Without it, what follows would make no sense: an action, a victory or the effect of a rule that is off.
+    Premise,
+}
+
 /// The groups that tell a passage up to `stop`, in order.
 pub(super) fn main_groups<'a>(
     footage: &'a Footage,
@@ -36,8 +47,9 @@ pub(super) fn main_groups<'a>(
 ) -> Vec<Group<'a>> {
     let mut groups = groups(footage, stop, layers);
     let first_commit = groups.iter().position(|group| group[0].what.commits_writes());
-    // Writes are routine once the script has committed one.
-    let routine_from = if footage.follows_commit {
+    // Writes are routine once the script has committed one, and also if they only set the stage for what it does next.
+    let sets_stage = first_commit.is_some_and(|nth| groups[nth..].iter().any(|group| is_plot(group, footage)));
+    let routine_from = if footage.follows_commit || sets_stage {
         0
     } else {
         first_commit.map_or(groups.len(), |nth| nth + 1)
@@ -45,14 +57,18 @@ pub(super) fn main_groups<'a>(
     fold_writes(&mut groups, routine_from, &footage.flights);
 
     let awaited_steps: Vec<u64> = awaited_steps.iter().map(|&step| footage.awaited_step(step)).collect();
-    let mut ranking: Vec<(Weight, usize)> = (0..groups.len())
-        .map(|nth| (weigh(&groups, nth, &awaited_steps, footage), nth))
+    let last_plot = groups.iter().rposition(|group| is_plot(group, footage));
+    let mut ranking: Vec<(Weight, Standing, usize)> = (0..groups.len())
+        .map(|nth| {
+            let weight = weigh(&groups, nth, &awaited_steps, footage);
+            (weight, standing(groups[nth][0], Some(nth) < last_plot), nth)
+        })
         .collect();
     // Among equals, the end of the passage goes before its beginning.
     ranking.sort_unstable_by_key(|&rank| Reverse(rank));
 
     let mut chosen: BTreeSet<usize> = (0..groups.len()).filter(|&nth| is_new_loss(&groups, nth)).collect();
-    for (weight, nth) in ranking {
+    for (weight, _, nth) in ranking {
         if chosen.len() < lines_max(weight) {
             chosen.extend(std::iter::successors(Some(nth), |&effect| {
                 cause(&groups, effect, routine_from)
@@ -108,6 +124,35 @@ fn begins_chapter(what: &What) -> bool {
     what.is_action() || what.is_victory()
 }
 
+fn standing(happening: &Happening, precedes_plot: bool) -> Standing {
+    let what = &happening.what;
+    if precedes_plot && (*what == What::Writes || what.is_replication() || what.commits_writes()) {
+        Standing::SetsStage
+    } else if happening.weight() == Weight::Essential || what.is_victory() {
+        Standing::Premise
+    } else {
+        Standing::Ordinary
+    }
+}
+
+/// Whether the author has made a group happen, and it is more than another write.
+fn is_plot(group: &Group, footage: &Footage) -> bool {
+    let what = &group[0].what;
+    (what.is_action() && *what != What::Writes) || is_forced(group, footage)
+}
+
+/// Whether a server in the group does what it does because it was made to time out.
+fn is_forced(group: &Group, footage: &Footage) -> bool {
+    footage.gestures.iter().any(|gesture| {
+        let GestureKind::Timeout { server } = gesture.kind else {
+            return false;
+        };
+        let mut own = footage.happenings_after(gesture.moment).iter();
+        let effect = own.find(|later| later.who == [Actor::Server(server)]);
+        effect.is_some_and(|effect| effect.moment.at == gesture.moment.at && group.contains(&effect))
+    })
+}
+
 /// Whether a group deletes entries that no earlier one has deleted elsewhere.
 fn is_new_loss(groups: &[Group], nth: usize) -> bool {
     let is_same = |group: &Group| group[0].deletes_entries() && group[0].things == groups[nth][0].things;
@@ -125,7 +170,13 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
     let is_last = |is_kind| has(&groups[nth..=nth], is_kind) && !has(&groups[nth + 1..], is_kind);
     let is_first_commit =
         first.what.commits_writes() && !footage.follows_commit && !has(&groups[..nth], What::commits_writes);
-    if is_first_commit || is_last(What::is_victory) || is_last(What::commits_writes) {
+    let is_answer = matches!(first.what, What::Answers(_));
+    if is_first_commit
+        || is_last(What::is_victory)
+        || is_last(What::commits_writes)
+        || is_answer
+        || is_forced(&groups[nth], footage)
+    {
         return Weight::Essential;
     }
     if groups[nth]
@@ -136,7 +187,7 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
         return weight.max(if weight == Weight::Routine {
             Weight::Detail
         } else {
-            Weight::TurningPoint
+            Weight::Essential
         });
     }
     // Groups that overlap, such as the votes for two rivals, are the sides of one round.
@@ -154,30 +205,41 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
 }
 
 /// The earlier group without which a group cannot be understood: the campaign before a victory, the replication before
-/// the first commit, a commit before the news of it, and the retry or redirect by which a write has reached its leader.
+/// the first commit, a commit before the news of it, the wait before a held read's answer, and the retry or redirect by
+/// which a write has reached its leader.
 fn cause(groups: &[Group], nth: usize, routine_from: usize) -> Option<usize> {
     let effect = groups[nth][0];
     let is_cause = |earlier: &&Happening| match earlier.what {
         What::Campaigns { .. } => effect.what.is_victory() && earlier.who == effect.who,
-        What::Replicates if nth >= routine_from => false,
-        What::Replicates if effect.what.commits_writes() => earlier.shares_a_thing(effect),
-        What::Replicates => matches!(effect.what, What::Without(_, Deed::Commits)) && earlier.who == effect.who,
+        What::Replicates(_) if nth >= routine_from => false,
+        What::Replicates(_) if effect.what.commits_writes() => earlier.shares_a_thing(effect),
+        What::Replicates(_) => matches!(effect.what, What::Without(_, Deed::Commits)) && earlier.who == effect.who,
         What::Commits(_) => {
             matches!(effect.what, What::ConfirmsWrites | What::Applies) && earlier.shares_a_thing(effect)
         }
+        What::HoldsRead => matches!(effect.what, What::Answers(_)) && earlier.who == effect.who,
         What::AsksForPreVotes => matches!(effect.what, What::AdoptsTerm { .. }) && earlier.who == effect.who,
-        What::Retries => effect.what == What::Replicates && earlier.whom == effect.who,
-        What::Redirects { leader } => effect.what == What::Replicates && effect.who == [Actor::Server(leader)],
+        What::Retries => effect.what.is_replication() && earlier.whom == effect.who,
+        What::Redirects { leader } => effect.what.is_replication() && effect.who == [Actor::Server(leader)],
         _ => false,
     };
     groups[..nth].iter().rposition(|group| group.iter().any(is_cause))
 }
 
-/// Removes from each group the members that come after the next group has begun.
+/// Removes from each group the members that come after the next group has begun. Those that belong to the same instant
+/// as the group's first get a line of their own, or they would seem not to have happened.
 fn without_overlaps(mut groups: Vec<Group>) -> Vec<Group> {
-    for nth in 1..groups.len() {
+    let mut nth = 1;
+    while nth < groups.len() {
         let next = groups[nth][0].moment;
-        groups[nth - 1].retain(|member| member.moment < next);
+        let group = &mut groups[nth - 1];
+        let mut rest = group.split_off(group.partition_point(|member| member.moment < next));
+        rest.retain(|member| member.moment.at == group[0].moment.at && member.what.changes_state());
+        if let Some(first) = rest.first() {
+            let place = groups.partition_point(|other| other[0].moment < first.moment);
+            groups.insert(place, rest);
+        }
+        nth += 1;
     }
     groups
 }

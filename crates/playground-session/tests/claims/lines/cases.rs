@@ -22,12 +22,26 @@ pub(super) const RARE: &[&str] = &[
     "at 0 ms: duplicate every entries from S1; write x=1 to S1\n+20 ms:",
     "at 0 ms: write x=1 to S1\nwhen x=1 is committed: crash S1\n+20 ms:",
     "without: majority\nat 0 ms: partition S1, S2 | the rest; read x by c1 to S1\n+60 ms:",
+    "servers: 3\ndisk of S2: 30 ms\nat 0 ms: write x=1 to S1\nwhen S2 logged x=1: time out S2\n+90 ms:",
+    LATE_REQUEST,
+    SNAPSHOT_OVER_CONFLICT,
     // A stalled disk still has the first of two entries that are overwritten in turn.
     "servers: 7\ntimeouts: manual\nclient timeout: 5 s\nformer leaders: stay silent\n\
      at 0 ms: partition S1, S2 | the rest; write x=1 by c1 to S1; time out S3\n\
      when S3 leads:\n+0 ms: partition S2, S3 | S4, S5, S6, S7; stall the disk of S2\n\
      +200 ms: time out S4\n+100 ms: say: Split.\n+1 ms: partition S2, S4, S5, S6, S7 | the rest\n+200 ms:",
 ];
+
+const LATE_REQUEST: &str = "servers: 3\ntimeouts: manual\n\
+    at 0 ms: delay the next RequestVote from S2 to S3 by 100 ms; time out S2\nwhen S3 denied S2\n+10 ms:";
+
+/// S1 has four entries when it gets a snapshot of two.
+const SNAPSHOT_OVER_CONFLICT: &str = "servers: 3\ntimeouts: manual\n\
+    compaction keeps: 0 entries\nmanual snapshot reserve: none\n\
+    at 0 ms: isolate S1; write a=1 by c1 to S1\n+5 ms: write b=2 by c2 to S1\n\
+    +5 ms: write d=3 by c3 to S1\n+20 ms: time out S2\n\
+    when S2 has committed an entry of its term: take a snapshot on S2\n+20 ms: say: Longer.\n\
+    then: rejoin S1\nwhen S1 installed a snapshot";
 
 pub(super) fn read<'a>(script: &str, jury: &'a mut Jury) -> Audience<'a> {
     let mut audience = Audience::new(format!("“{script}”"), Session::new(1), jury);
@@ -53,6 +67,23 @@ fn check(script: &str, wrong: &Text, right: &[&str]) {
     let is_of_wrong = |failure: &String| failure.contains(&format!("(1 times):\n    “{wrong:?}”"));
     assert!(failures.iter().all(is_of_wrong), "{failures:#?}");
     assert!(failures.iter().any(|failure| failure.contains("is false")), "{wrong:?}");
+}
+
+/// The script's lines must be true, and `expected` must be among them in this order.
+#[track_caller]
+fn check_told(script: &str, expected: &[&str]) {
+    let mut jury = Jury::default();
+    let lines: Vec<String> = read(script, &mut jury)
+        .lines
+        .iter()
+        .map(|(line, _)| line.text(Lang::En))
+        .collect();
+    let mut rest = lines.iter();
+    assert!(
+        expected.iter().all(|expected| rest.any(|line| line == expected)),
+        "{lines:#?}"
+    );
+    assert_eq!(jury.failures(), [""; 0]);
 }
 
 fn servers(ids: &[u64]) -> Vec<Text> {
@@ -104,6 +135,87 @@ fn a_log_is_not_called_behind_because_of_a_slow_disk() {
     check(
         "servers: 3\ndisk of S2: 30 ms\nat 0 ms: write x=1 to S1\nwhen S2 logged x=1: time out S2\n+90 ms:",
         &beats::denies_old_log(servers(&[3]), servers(&[2])),
-        &["S3 refuses S2, whose saved log was behind when it asked."],
+        &["S3 refuses S2, whose request names an older log."],
+    );
+}
+
+#[test]
+fn a_leader_that_is_still_probing_sends_nothing() {
+    check(
+        "servers: 3\nlatency: 10 ms\nat 0 ms: time out S2\nwhen S2 leads: say: Won.\nthen: write x=1 by c1 to S2\n\
+         when S2 logged x=1\n+5 ms:",
+        &beats::replicates(servers(&[2]), values(&["x=1"])),
+        &["S2 appends x=1."],
+    );
+}
+
+#[test]
+fn a_late_request_is_not_blamed_on_the_log() {
+    check(
+        LATE_REQUEST,
+        &beats::denies_old_report(servers(&[3]), servers(&[2])),
+        &["S3 refuses a late vote request from S2."],
+    );
+}
+
+#[test]
+fn the_entries_that_a_snapshot_discards_are_told() {
+    check_told(
+        SNAPSHOT_OVER_CONFLICT,
+        &["S1 steps down and installs the snapshot. That deletes a=1, b=2 and d=3."],
+    );
+}
+
+#[test]
+fn a_member_is_promoted_or_demoted_rather_than_added() {
+    check_told(
+        "servers: 3\nat 0 ms: demote S3\n+100 ms: promote S3\n+100 ms: add learner S4\n+100 ms:",
+        &[
+            "S1 is asked to demote S3 to a learner.",
+            "S1 is asked to promote S3 to a voter.",
+            "S1 is asked to add S4 as a learner.",
+        ],
+    );
+}
+
+#[test]
+fn a_write_that_sets_the_stage_leaves_room_for_the_plot() {
+    check_told(
+        "servers: 3\ntimeouts: manual\nat 0 ms: isolate S3; write x=1 by c1 to S1\n\
+         when c1 was told x=1: crash S1; rejoin S3; time out S3\n+100 ms:",
+        &[
+            "C1 writes x=1, which S1 replicates and commits.",
+            "S3 times out and asks for votes in term 2.",
+            "S2 refuses to vote for S3, whose log is behind.",
+        ],
+    );
+}
+
+#[test]
+fn a_held_read_and_its_answer_are_told() {
+    check_told(
+        "servers: 3\ntimeouts: manual\nat 0 ms: write x=1 by c1 to S1\n\
+         when c1 was told x=1: crash S1; latency S2 <-> S3 30 ms; time out S2\n\
+         when S2 leads: read x by c2 to S2\n+300 ms:",
+        &[
+            "S2 holds the read until it commits an entry from its term.",
+            "S2 tells C2 that x = 1.",
+        ],
+    );
+}
+
+#[test]
+fn no_server_is_left_out_of_a_common_timeout() {
+    // S2 is a candidate already, and S3 is in a higher term than S4.
+    check_told(
+        "timeouts: manual\nat 0 ms: isolate S2; time out S2\n+50 ms: say: Alone.\n\
+         then: time out S2; time out S3; time out S4\n+5 ms:",
+        &["S2, S3 and S4 time out and ask for votes."],
+    );
+    // Each pre-vote is delayed before the next server's timer fires.
+    check_told(
+        "timeouts: manual\noptions: pre-vote\n\
+         at 0 ms: delay every message from S3 by 30 ms; time out S2; time out S3; time out S4\n+5 ms:",
+        &["S4 times out and first asks for pre-votes."],
     );
 }

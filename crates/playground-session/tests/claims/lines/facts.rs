@@ -41,7 +41,7 @@ fn clauses(line: &Text) -> Vec<Claim> {
         ]
         .map(clauses)
         .concat(),
-        "replicates_and_commits" => vec![Claim::of(&beats::replicates(list("who"), list("things"))), claim],
+        "replicates_and_commits" => vec![Claim::of(&beats::appends(list("who"), list("things"))), claim],
         _ => vec![claim],
     }
 }

@@ -10,7 +10,7 @@ mod checks;
 mod facts;
 mod jury;
 mod number;
-mod scripts;
+pub(super) mod scripts;
 mod upshots;
 
 use playground_session::model::Layers;

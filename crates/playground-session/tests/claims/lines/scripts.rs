@@ -1,5 +1,6 @@
 //! Writes random scripts without `narrate`. They favor what tempts a line to merge: two leaders, several clients, and
-//! many actions at one instant.
+//! many actions at one instant. They also have what makes a usual clause false: late and duplicated requests, writes
+//! to a leader that has only just won, small windows, snapshots over conflicting logs, and changes of members.
 
 use raft_core::{Random, Rule};
 
@@ -17,6 +18,10 @@ const SETTINGS: &[&str] = &[
     "client timeout: 60 ms",
     "snapshot every: 3 entries\ncompaction keeps: 0 entries",
     "workload: 2 clients every 100 ms",
+    "in flight: 1 message",
+    "in flight: 1 message\nbatch: 1 byte",
+    "compaction keeps: 0 entries\nmanual snapshot reserve: none",
+    "snapshot every: 2 entries\ncompaction keeps: 0 entries\nclient timeout: 5 s",
 ];
 
 /// `A` and `B` are different servers, `C` is a client, `K` a key and `V` a new value.
@@ -56,14 +61,25 @@ const FAULTS: &[&str] = &[
     "drop every entries from A",
     "duplicate every message from A",
     "delay every RequestVote from A by 30 ms",
+    "delay the next RequestVote from A by 100 ms; time out A",
+    "duplicate every RequestVote from A; time out A",
+    "delay every entries from A by 80 ms",
+    "delay the next request by 90 ms",
+    "duplicate the next request",
+    "delay the next answer by 200 ms",
     "leave messages alone",
+    "take a snapshot on everybody",
+    "demote A",
+    "promote A",
+    "add learner A at S1",
+    "replace members by A, B",
     "remove A at B",
     "add voter A at S3",
     "transfer leadership to A at S1",
     "set election timeout of A: 200 to 250 ms",
 ];
 
-pub(super) fn random(seed: u64) -> String {
+pub(crate) fn random(seed: u64) -> String {
     let random = &mut Random::new(seed);
     let servers = pick(random, &[3, 4, 5, 5, 7]);
     let setting = pick(random, SETTINGS);
@@ -78,6 +94,10 @@ pub(super) fn random(seed: u64) -> String {
     if seed.is_multiple_of(2) {
         script += "+300 ms: isolate S1; time out S3\n";
     }
+    if seed % 4 == 2 {
+        // S1 keeps these to itself, and may get a snapshot instead.
+        script += "    write a=1 by c1 to S1; write b=1 by c2 to S1\n+200 ms: take a snapshot on S3\n";
+    }
     script += "+300 ms: say: Ready.\n";
 
     let mut values = 2..;
@@ -85,6 +105,11 @@ pub(super) fn random(seed: u64) -> String {
         script += &format!("+{} ms:\n", random.between(0, 12).pow(2));
         if random.between(0, 1) == 0 {
             script += "    say: A caption.\n";
+        }
+        if random.between(0, 5) == 0 {
+            // An election takes about this long, so the write may reach a leader that has yet to hear from anybody.
+            let election = format!("time out A\n+{} ms: write K=V by C to A", random.between(10, 30));
+            script += &format!("    {}\n", fill(&election, servers, values.next().unwrap(), random));
         }
         let templates = pick(random, &[REQUESTS, FAULTS]);
         for value in values.by_ref().take(random.between(1, 4) as usize) {

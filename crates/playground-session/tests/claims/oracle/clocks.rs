@@ -31,6 +31,19 @@ impl Oracle {
         })
     }
 
+    /// Whether a reply from `from` has reached a leader within its last heartbeat interval.
+    pub(crate) fn has_heard_lately(&self, id: NodeId, from: NodeId) -> bool {
+        let interval_us = self.now.world.settings_of(id).heartbeat_interval_us;
+        let arrival = self.replies.get(&(id, from));
+        arrival.is_some_and(|&at| self.now.world.now().since_us(at) < interval_us)
+    }
+
+    /// Whether the last step has restarted a server's election timer.
+    pub(crate) fn has_reset_timer(&self, id: NodeId) -> bool {
+        let deadline = |cluster: &super::Cluster| cluster.node(id).and_then(raft_core::Node::next_deadline);
+        deadline(&self.before) != deadline(&self.now)
+    }
+
     /// Whether a server's timer was due before the last step because a command had set its clock forward.
     pub(crate) fn was_timer_forced(&self, id: NodeId) -> bool {
         let deadline = self.before.node(id).and_then(raft_core::Node::next_deadline);

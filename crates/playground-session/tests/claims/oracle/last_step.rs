@@ -1,7 +1,7 @@
 //! What was commanded, sent, received, lost or deleted in the step that the oracle has just replayed.
 
-use raft_core::{Body, Index, Message, NodeId, Position, Reason, Term};
-use raft_sim::{Command, EventKind, Packet, Property, Reply, kv};
+use raft_core::{Body, Index, Message, NodeId, Payload, Position, Reason, Term};
+use raft_sim::{ClientId, Command, EventKind, Packet, Property, Reply, kv};
 
 use super::{Cluster, Oracle};
 
@@ -115,15 +115,13 @@ impl Oracle {
 
     /// The entries that arrived in the last step.
     pub(crate) fn received_entries(&self) -> Vec<Position> {
-        let Some(Body::AppendEntries(request)) = self.received_body() else {
-            return Vec::new();
-        };
-        let indexes = (request.previous.index.0 + 1..).map(Index);
-        let terms = request.entries.iter().map(|entry| entry.term);
-        indexes
-            .zip(terms)
-            .map(|(index, term)| Position { index, term })
-            .collect()
+        self.received().map(entries_in).unwrap_or_default()
+    }
+
+    /// The entries that one server sent to another in the last step.
+    pub(crate) fn sent_entries(&self, from: NodeId, to: NodeId) -> Vec<Position> {
+        let messages = self.sent().filter(|message| (message.from, message.to) == (from, to));
+        messages.flat_map(entries_in).collect()
     }
 
     /// The reply that reached a client in the last step.
@@ -132,6 +130,20 @@ impl Oracle {
         self.before.world.in_flight().find_map(|flight| match &flight.packet {
             Packet::Reply(reply) if has_arrived(flight.id) => Some(reply),
             _ => None,
+        })
+    }
+
+    /// Whether the write that a client was waiting for before the last step is committed.
+    pub(crate) fn has_committed_write_of(&self, client: ClientId) -> bool {
+        let mut calls = self.before.world.calls();
+        let serial = calls
+            .find(|(caller, ..)| *caller == client)
+            .map(|(_, serial, _)| serial);
+        let log = self.now.committed();
+        let mut entries = log.iter_from(log.first_index());
+        entries.any(|(_, entry)| match &entry.payload {
+            Payload::Command(command) => command.client == client && Some(command.serial) == serial,
+            _ => false,
         })
     }
 
@@ -160,4 +172,34 @@ impl Oracle {
         .filter(|&entry| !self.now.has_entry(id, entry) && !self.now.has_compacted(id, entry.index))
         .collect()
     }
+
+    /// The entries that a server's log lost in the last step, unless a snapshot stands for them.
+    pub(crate) fn discarded_entries(&self, id: NodeId) -> Vec<Position> {
+        let old = self.before.log(id).into_iter();
+        let old = old.flat_map(|log| log.iter_from(log.first_index()));
+        let is_kept = |entry: Position| match self.now.term_at(id, entry.index) {
+            Some(term) => term == entry.term,
+            None => {
+                self.now.has_compacted(id, entry.index) && self.now.committed().term_at(entry.index) == Some(entry.term)
+            }
+        };
+        old.map(|(index, entry)| Position {
+            index,
+            term: entry.term,
+        })
+        .filter(|&entry| !is_kept(entry))
+        .collect()
+    }
+}
+
+fn entries_in(message: &Message<kv::Command>) -> Vec<Position> {
+    let Body::AppendEntries(request) = &message.body else {
+        return Vec::new();
+    };
+    let indexes = (request.previous.index.0 + 1..).map(Index);
+    let terms = request.entries.iter().map(|entry| entry.term);
+    indexes
+        .zip(terms)
+        .map(|(index, term)| Position { index, term })
+        .collect()
 }

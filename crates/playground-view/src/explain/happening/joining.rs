@@ -21,6 +21,9 @@ impl Happening {
         if let (What::Links(_), What::Links(_)) = (&self.what, &other.what) {
             return true;
         }
+        if self.times_out_with(other) {
+            return true;
+        }
         if self.what != other.what || self.violates != other.violates {
             return false;
         }
@@ -45,6 +48,11 @@ impl Happening {
         if let (What::Links(links), What::Links(later_links)) = (&mut self.what, &later.what) {
             links.add(later_links);
         }
+        if self.what != later.what
+            && let What::Campaigns { after, .. } = &mut self.what
+        {
+            *after = Prelude::Timeouts;
+        }
         add_missing(&mut self.who, &later.who);
         add_missing(&mut self.whom, &later.whom);
         add_missing(&mut self.things, &later.things);
@@ -54,6 +62,17 @@ impl Happening {
             self.whom.sort_unstable();
         }
     }
+
+    /// Whether two servers time out at the same instant. A line that named only one would seem to leave the other out.
+    fn times_out_with(&self, other: &Happening) -> bool {
+        let times_out = |happening: &Happening| match happening.what {
+            What::Campaigns { after, .. } => {
+                matches!(after, Prelude::Timeout | Prelude::FailedElection | Prelude::Timeouts)
+            }
+            _ => false,
+        };
+        times_out(self) && times_out(other) && self.moment.at == other.moment.at
+    }
 }
 
 /// A kind that is not named here gets a line for each happening.
@@ -62,7 +81,7 @@ fn listable_parts(what: &What) -> &'static [Part] {
     use What::*;
     match what {
         Writes | ConfirmsWrites => &[Requests],
-        Replicates | Commits(_) | SwitchesOptions { .. } | SwitchesRules { .. } => &[Things],
+        Replicates(_) | Commits(_) | SwitchesOptions { .. } | SwitchesRules { .. } => &[Things],
         Redirects { .. } | TurnsAway | GoesBack { .. } | SendsSnapshot => &[Whom],
         IsDropped { .. } | AreLost | IsDelayed | IsDuplicated | LinkTakes(_) => &[Who, Whom],
         Denies(Denial::AlreadyVoted | Denial::Rival | Denial::LeaderAlive) => &[Who, Whom],
@@ -78,7 +97,7 @@ fn listable_parts(what: &What) -> &'static [Part] {
         Votes { .. } | Denies(_) | GivesWay | AdoptsTerm { .. } => &[Who],
         HearsHeartbeat | IgnoresOutsider | IgnoresOldMessage { .. } => &[Who],
         Overwrites | RejectsOldLeader { .. } | RejectsGap { .. } | RejectsConflict { .. } => &[Who],
-        LearnsRemoval | TakesSnapshot { .. } | InstallsSnapshot { .. } => &[Who],
+        LearnsRemoval | TakesSnapshot { .. } | InstallsSnapshot { steps_down: false, .. } => &[Who],
         CatchesUp { .. } => &[Who],
         Without(rule, Deed::Campaigns | Deed::Other) if binds_followers(*rule) => &[Who],
         _ => &[],

@@ -5,7 +5,7 @@ use playground_text::{Text, beats as words, headline, story};
 use raft_core::Rule;
 use raft_sim::Property;
 
-use super::{Answer, Deed, Denial, Happening, Load, Prelude, What};
+use super::{Answer, Deed, Denial, Happening, Load, Prelude, Recipients, What};
 
 impl Happening {
     /// Its line. It avoids terms and commits where the layers hide them, as in the tutorial's first figures.
@@ -86,7 +86,8 @@ impl Happening {
 
             What::Campaigns { term, after } => match after {
                 Prelude::Timeout if has_terms => words::campaigns_in(who, term),
-                Prelude::Timeout => words::campaigns(who),
+                Prelude::Timeout | Prelude::Timeouts => words::campaigns(who),
+                Prelude::StalledDisk => words::campaigns_on_stalled_disk(who),
                 Prelude::FailedElection => words::campaigns_again(who, term),
                 Prelude::Wait => words::campaigns_after_wait(who),
                 Prelude::PreVote => words::campaigns_after_pre_vote(who),
@@ -105,6 +106,7 @@ impl Happening {
             What::Denies(Denial::AlreadyVoted | Denial::Rival) => words::denies_second_vote(who, whom),
             What::Denies(Denial::LogBehind) => words::denies_old_log(who, whom),
             What::Denies(Denial::ReportBehind) => words::denies_old_report(who, whom),
+            What::Denies(Denial::Late) => words::denies_late(who, whom),
             What::Denies(Denial::LeaderAlive) => words::defends_leader(who, whom),
             What::Denies(Denial::Caution) => words::denies(who, whom),
             What::Wins { term, votes: None } => words::wins_both(who, term),
@@ -122,12 +124,14 @@ impl Happening {
             What::IgnoresOutsider => words::ignores_outsider(who, whom),
             What::IgnoresOldMessage { term } => words::ignores_old_message(who, term),
 
-            What::Replicates if has_commits => words::replicates(who, things),
-            What::Replicates => words::passes_on(who, things),
+            What::Replicates(Recipients::All) if has_commits => words::replicates(who, things),
+            What::Replicates(Recipients::All) => words::passes_on(who, things),
+            What::Replicates(Recipients::Some) if has_commits => words::replicates_to_some(who, things),
+            What::Replicates(Recipients::Some) => words::passes_on_to_some(who, things),
             What::AppendsAgain => words::appends_again(who, things),
             What::Appends(Load::Members) => words::adopts_members(who),
-            What::Appends(_) if has_commits => words::appends(who, things),
-            What::Appends(_) => words::receives(who, things),
+            What::Appends(_) | What::Replicates(Recipients::None) if has_commits => words::appends(who, things),
+            What::Appends(_) | What::Replicates(Recipients::None) => words::receives(who, things),
             What::Overwrites => words::overwrites(who, things, whom),
             What::RejectsOldLeader { term } => words::rejects_old_leader(who, term, whom),
             What::RejectsGap { index } => words::rejects_gap(who, index, whom),
@@ -148,7 +152,10 @@ impl Happening {
             What::AbandonsTransfer => words::abandons_transfer(who, whom),
             What::TakesSnapshot { index, .. } => words::takes_snapshot(who, index),
             What::SendsSnapshot => words::sends_snapshot(who, whom),
-            What::InstallsSnapshot { index } => words::installs_snapshot(who, index),
+            What::InstallsSnapshot { steps_down: true, .. } => {
+                with_deletion(words::steps_down_for_snapshot(who), things)
+            }
+            What::InstallsSnapshot { index, .. } => with_deletion(words::installs_snapshot(who, index), things),
 
             What::SplitsVote => words::split_the_vote(who),
             What::CatchesUp {
@@ -159,13 +166,20 @@ impl Happening {
             } => words::catches_up_without_snapshot(who, whom),
             What::SnapshotKeepsEntries => words::snapshot_keeps_entries(who),
 
-            What::Without(rule, deed) if things.is_empty() => words::rule_is_off(misdeed(rule, deed, who, whom)),
-            What::Without(rule, deed) => words::and_deletes(words::rule_is_off(misdeed(rule, deed, who, whom)), things),
+            What::Without(rule, deed) => with_deletion(words::rule_is_off(misdeed(rule, deed, who, whom)), things),
             What::SecondLeader { term } => words::second_leader(who, term),
             What::WinsWithout => words::wins_without(who, things),
             What::CommitsPastLeader => words::commits_past_leader(who, things, whom),
             What::Violates(violated) => words::violated(property::name(violated)),
         }
+    }
+}
+
+fn with_deletion(line: Text, deleted: Vec<Text>) -> Text {
+    if deleted.is_empty() {
+        line
+    } else {
+        words::and_deletes(line, deleted)
     }
 }
 

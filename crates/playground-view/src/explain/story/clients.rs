@@ -21,6 +21,7 @@ use raft_sim::{Client, ClientId, Command, Event, EventKind, Operation, RetryReas
 
 use super::step::StepContext;
 use crate::explain::refusals::refusal;
+use crate::requests::request_in_words;
 
 impl StepContext<'_> {
     /// The request that a client was waiting on before the step.
@@ -325,7 +326,7 @@ impl StepContext<'_> {
             return Some(Story::new(event, Actor::Cluster, what));
         };
         let (why, section) = self.why_command_refused(NodeId(server), command, why);
-        let what = match label::request_to_leader(command) {
+        let what = match request_in_words(self.world(), command) {
             Some(request) => story::refused(server, request),
             None => story::rejected_request(server),
         };

@@ -6,12 +6,40 @@
 use playground_model::StoryKind::{Consequence, Notable};
 use playground_model::{Role, Story};
 use playground_text::{reasons, story};
-use raft_core::{NodeId, Reason, Term};
-use raft_sim::{Event, EventKind};
+use raft_core::{Body, NodeId, Reason, Term};
+use raft_sim::{Event, EventKind, InFlight, MessageId};
 
 use super::step::{StepContext, is_made_to_time_out};
+use crate::explain::flight::between_servers;
+
+/// What a request for a vote says beyond the voter's decision. The world forgets a message as it arrives.
+#[derive(Debug)]
+pub(super) struct VoteRequest {
+    id: MessageId,
+    pub(super) term: Term,
+    pub(super) is_pre_vote: bool,
+}
+
+impl VoteRequest {
+    pub(super) fn of(flight: &InFlight) -> Option<VoteRequest> {
+        let (_, message) = between_servers(flight)?;
+        let is_pre_vote = matches!(message.body, Body::RequestPreVote { .. });
+        (is_pre_vote || matches!(message.body, Body::RequestVote { .. })).then_some(VoteRequest {
+            id: flight.id,
+            term: message.term,
+            is_pre_vote,
+        })
+    }
+}
 
 impl StepContext<'_> {
+    pub(super) fn arrived_vote_request(&self) -> Option<&VoteRequest> {
+        let EventKind::Delivered { message, .. } = self.events.first()?.kind else {
+            return None;
+        };
+        self.before.vote_requests.iter().find(|request| request.id == message)
+    }
+
     /// Adds the reason for an election. With PreVote, the timeout already had its own line, so the reason is the
     /// majority of pre-votes.
     pub(super) fn with_election_reason(&self, server: NodeId, waited_us: u64, line: Story) -> Story {

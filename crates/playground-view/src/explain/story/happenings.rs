@@ -6,11 +6,11 @@ mod decisions;
 
 use playground_model::{Actor, Target, label};
 use playground_text::{Text, story};
-use raft_core::aliases::TimeoutNowReceived;
+use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{Index, NodeId, Payload, Reason, Rule};
 use raft_sim::{Command, Event, EventKind, Fact, MessageId, Property, Server, Violation};
 
-use super::step::StepContext;
+use super::step::{StepContext, is_made_to_time_out};
 use crate::explain::happening::{Answer, Deed, Happening, Load, What};
 use crate::queries::shows_only_terms;
 
@@ -110,8 +110,17 @@ impl StepContext<'_> {
             EventKind::Because(Reason::VoteGranted { to, .. }) if event.missing_rule == Some(Rule::LogUpToDate) => {
                 event.server.is_some_and(|voter| !self.is_log_behind(to, voter))
             }
-            // After a pre-vote, the server has only drawn its next timeout.
-            _ => event.missing_rule == Some(Rule::RandomizedTimeouts) && !self.is_timeout(),
+            // A hint of no entry at all matches every log.
+            EventKind::Because(NextIndexDecreased { to, .. }) => {
+                let leader = event.server.and_then(|id| self.world().node_of(id)?.leader_state());
+                let progress = leader.and_then(|leader| leader.progress.get(to));
+                progress.is_none_or(|progress| progress.match_index == Index(0))
+            }
+            // After a pre-vote or a forced timeout, the server has only drawn its next timeout.
+            _ => {
+                event.missing_rule == Some(Rule::RandomizedTimeouts)
+                    && (!self.is_timeout() || is_made_to_time_out(self.timeline.events(), event))
+            }
         };
         let (server, rule) = self
             .events

@@ -152,7 +152,11 @@ impl StepContext<'_> {
         // The deletion has not reached the disk yet, so the old entries can still be read there. That fails if an
         // earlier change to the log is on its way too.
         let writes = self.world().server(server)?.disk().writes();
-        if writes.filter(|(_, write, _)| write.suffix.is_some()).count() > 1 {
+        if writes
+            .filter(|(_, write, _)| write.suffix.is_some() || write.snapshot.is_some())
+            .count()
+            > 1
+        {
             return None;
         }
         for index in first.0..first.0 + count {
@@ -169,6 +173,20 @@ impl StepContext<'_> {
             }
         }
         (!names.is_empty()).then_some(names)
+    }
+
+    pub(super) fn has_installed_snapshot(&self, server: NodeId) -> bool {
+        self.reasons(server)
+            .any(|reason| matches!(reason, Reason::SnapshotInstalled { .. }))
+    }
+
+    /// The first of the entries that a server has lost to a snapshot which does not stand for them, and their number.
+    pub(super) fn discarded_entries(&self, server: NodeId) -> Option<(Index, u64)> {
+        let mut own = self.events.iter().filter(|event| event.server == Some(server));
+        own.find_map(|event| match event.kind {
+            EventKind::Restored { discarded, .. } => discarded.map(|(first, last)| (first, last.0 + 1 - first.0)),
+            _ => None,
+        })
     }
 
     /// The line about a leader that has advanced its commit index to `index`.
@@ -244,11 +262,8 @@ impl StepContext<'_> {
     pub(super) fn configuration_line(&self, id: NodeId, index: Index, line: Story) -> Story {
         // A server can report the configuration that it already had, if it takes the configuration from a snapshot or,
         // with a rule off, only from committed entries.
-        let has_installed_snapshot = self
-            .reasons(id)
-            .any(|reason| matches!(reason, Reason::SnapshotInstalled { .. }));
         let waits_for_commit = !self.world().rules().has(Rule::ConfigurationWhenAppended);
-        let may_be_unchanged = has_installed_snapshot || waits_for_commit;
+        let may_be_unchanged = self.has_installed_snapshot(id) || waits_for_commit;
         if may_be_unchanged && self.configuration_before(id) == self.world().configuration(id) {
             let what = story::kept_configuration(id.0);
             return Story {

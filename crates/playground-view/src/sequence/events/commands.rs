@@ -52,7 +52,7 @@ impl Listener {
             Command::SetRule { rule, on: false } => self.recorder.band(BandKind::Fault(words::rule_off(rule.id()))),
 
             _ => {
-                if let Some(request) = messages::operator_request(command) {
+                if let Some(request) = messages::operator_request(world, command) {
                     self.observe_request(world, command, request);
                 }
             }

@@ -46,6 +46,7 @@ pub(super) const CHECKS: Table = &[
     ("redirects", |oracle, fact| {
         let leader = Some(fact.leader());
         reply(oracle, fact) == Some(&Err(RetryReason::Refused(Refusal::NotLeader { leader })))
+            && !oracle.now.leads(fact.who())
     }),
     ("turns_away", |oracle, fact| {
         reply(oracle, fact).is_some_and(Result::is_err)

@@ -27,6 +27,11 @@ pub(super) const CHECKS: Table = &[
     ("campaigns_alone", |oracle, fact| {
         oracle.now.is_sole_voter(fact.who()) && oracle.now.is_candidate(fact.who())
     }),
+    ("campaigns_on_stalled_disk", |oracle, fact| {
+        let server = fact.who();
+        let is_new = !oracle.before.is_candidate(server) || oracle.before.term(server) < oracle.now.term(server);
+        oracle.now.is_candidate(server) && is_new && oracle.now.is_stalled(server)
+    }),
     ("takes_over", |oracle, fact| {
         oracle.received_body() == Some(&Body::TimeoutNow) && asks_for_votes(oracle, fact)
     }),
@@ -44,7 +49,12 @@ pub(super) const CHECKS: Table = &[
         hears(oracle, fact) && grants_pre_vote(oracle, fact)
     }),
     ("denies_old_term", |oracle, fact| {
-        denies(oracle, fact) && gets_old_message(oracle, fact)
+        let candidate = fact.whom();
+        let its_term = oracle
+            .now
+            .term(candidate)
+            .max(oracle.now.saved_state(candidate).current_term);
+        denies(oracle, fact) && gets_old_message(oracle, fact) && its_term < oracle.now.term(fact.who())
     }),
     ("denies_second_vote", |oracle, fact| {
         denies(oracle, fact)
@@ -58,7 +68,12 @@ pub(super) const CHECKS: Table = &[
         denies(oracle, fact) && oracle.now.last_position(fact.whom()) < oracle.now.last_position(fact.who())
     }),
     ("denies_old_report", |oracle, fact| {
-        denies(oracle, fact) && oracle.candidate_log_end() < Some(oracle.now.last_position(fact.who()))
+        denies(oracle, fact)
+            && oracle.candidate_log_end() < Some(oracle.now.last_position(fact.who()))
+            && !is_late(oracle, fact)
+    }),
+    ("denies_late", |oracle, fact| {
+        denies(oracle, fact) && is_late(oracle, fact)
     }),
     ("denies", denies),
     ("defends_leader", |oracle, fact| {
@@ -78,6 +93,7 @@ pub(super) const CHECKS: Table = &[
         hears(oracle, fact)
             && oracle.begins(|cluster| !cluster.campaigns(fact.who()))
             && oracle.now.known_leader(fact.who()) == Some(fact.whom())
+            && oracle.has_won(fact.whom(), oracle.now.term(fact.who()))
     }),
     ("adopts_term", |oracle, fact| {
         let is_refused = matches!(
@@ -93,7 +109,9 @@ pub(super) const CHECKS: Table = &[
         steps_down(oracle, fact) && enters_term(oracle, fact) && deletes(oracle, fact)
     }),
     ("loses_quorum", |oracle, fact| {
-        steps_down(oracle, fact) && times_out(oracle, fact)
+        let server = fact.who();
+        let is_heard = |voter| voter == server || oracle.has_heard_lately(server, voter);
+        steps_down(oracle, fact) && times_out(oracle, fact) && !oracle.now.is_majority(server, is_heard)
     }),
     ("ignores_outsider", |oracle, fact| {
         let members = oracle.now.members(fact.who());
@@ -115,8 +133,21 @@ pub(super) fn times_out(oracle: &Oracle, fact: &Claim) -> bool {
     oracle.has_event(fact.who(), |kind| *kind == EventKind::TimerFired)
 }
 
+/// The requests wait for the disk, so none leaves while it is stalled.
 fn asks_for_votes(oracle: &Oracle, fact: &Claim) -> bool {
-    oracle.now.is_candidate(fact.who()) && oracle.has_sent(fact.who(), |body| matches!(body, Body::RequestVote { .. }))
+    oracle.now.is_candidate(fact.who())
+        && oracle.has_sent(fact.who(), |body| matches!(body, Body::RequestVote { .. }))
+        && !oracle.now.is_stalled(fact.who())
+}
+
+/// Whether the candidate `whom` is done with the campaign that its request is from.
+fn is_late(oracle: &Oracle, fact: &Claim) -> bool {
+    let (cluster, candidate) = (&oracle.now, fact.whom());
+    let is_current = oracle.received().is_some_and(|request| match request.body {
+        Body::RequestVote { .. } => cluster.is_candidate(candidate) && cluster.term(candidate) == request.term,
+        _ => cluster.is_pre_candidate(candidate) && cluster.term(candidate) < request.term,
+    });
+    !is_current
 }
 
 pub(super) fn is_in_term(oracle: &Oracle, fact: &Claim) -> bool {

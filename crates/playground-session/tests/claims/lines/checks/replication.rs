@@ -6,17 +6,28 @@ use raft_core::aliases::NextIndexDecreased;
 use raft_core::{Body, Index, Log, NodeId, Payload, Position, Reason};
 use raft_sim::{EventKind, kv};
 
-use super::elections::{gets_old_message, hears, is_in_term, steps_down};
+use super::elections::{gets_old_message, hears, is_in_term, receives, steps_down};
 use super::{Claim, Oracle, Table, thing};
 
 pub(super) const CHECKS: Table = &[
     ("replicates", replicates),
     ("passes_on", replicates),
-    // `facts` has made another clause of the replication.
-    ("replicates_and_commits", commits),
+    ("replicates_to_some", replicates_to_some),
+    ("passes_on_to_some", replicates_to_some),
+    // `facts` has made another clause of the appending.
+    ("replicates_and_commits", |oracle, fact| {
+        let has_copy = |entry: Position| {
+            let cluster = &oracle.before;
+            cluster
+                .any(|id| id != fact.who() && (cluster.has_entry(id, entry) || cluster.has_compacted(id, entry.index)))
+        };
+        commits(oracle, fact) && names_own_entries(oracle, fact, has_copy)
+    }),
     ("appends_again", |oracle, fact| {
-        let is_older = |entry| oracle.before.has_entry(fact.who(), entry);
-        appends(oracle, fact) && names_own_entries(oracle, fact, is_older)
+        let server = fact.who();
+        let new = oracle.now.payload(server, oracle.now.last_position(server).index);
+        let is_same_request = |entry: Position| oracle.before.payload(server, entry.index) == new;
+        appends(oracle, fact) && names_own_entries(oracle, fact, is_same_request)
     }),
     ("appends", appends),
     ("receives", appends),
@@ -34,7 +45,9 @@ pub(super) const CHECKS: Table = &[
     }),
     ("goes_back", |oracle, fact| {
         let starts_there = |body: &Body<_>| match body {
-            Body::AppendEntries(request) => request.previous.index.next() == fact.index("index"),
+            Body::AppendEntries(request) => {
+                request.previous.index.next() == fact.index("index") && !request.entries.is_empty()
+            }
             _ => false,
         };
         hears(oracle, fact) && goes_back(oracle, fact) && oracle.replies(fact.who(), starts_there)
@@ -45,15 +58,21 @@ pub(super) const CHECKS: Table = &[
         commits(oracle, fact) && !is_on_majority(oracle, fact.who(), oracle.now.commit_index(fact.who()))
     }),
     ("commits_with_no_op", |oracle, fact| {
-        let is_no_op = |index| oracle.before.payload(fact.who(), index) == Some(&Payload::NoOp);
-        commits(oracle, fact) && oracle.newly_committed(fact.who()).any(is_no_op)
+        let (cluster, server) = (&oracle.before, fact.who());
+        let is_own_no_op = |index| {
+            cluster.payload(server, index) == Some(&Payload::NoOp)
+                && cluster.term_at(server, index) == Some(cluster.term(server))
+        };
+        commits(oracle, fact) && oracle.newly_committed(server).any(is_own_no_op)
     }),
     ("holds_commit", |oracle, fact| {
         let (cluster, server) = (&oracle.now, fact.who());
         let is_held = |entry: Position| entry.index > cluster.commit_index(server) && entry.term < cluster.term(server);
         cluster.leads(server) && names_own_entries(oracle, fact, is_held)
     }),
-    ("learns_commit", applies),
+    ("learns_commit", |oracle, fact| {
+        applies(oracle, fact) && receives(oracle, fact) && !oracle.before.leads(fact.who())
+    }),
     ("applies", applies),
     ("leaves_joint", |oracle, fact| {
         oracle.begins(|cluster| !cluster.is_joint(fact.who()))
@@ -68,10 +87,11 @@ pub(super) const CHECKS: Table = &[
         })
     }),
     ("resigns", |oracle, fact| {
-        steps_down(oracle, fact) && !oracle.now.is_voter(fact.who())
+        steps_down(oracle, fact) && commits_members(oracle, fact) && !oracle.now.is_voter(fact.who())
     }),
     ("learns_removal", |oracle, fact| {
-        oracle.decides(fact.who(), |reason| matches!(reason, Reason::RemovalReported { .. }))
+        let is_out = !oracle.committed_members().contains(fact.who()) || !oracle.now.world.is_sound();
+        is_out && oracle.decides(fact.who(), |reason| matches!(reason, Reason::RemovalReported { .. }))
     }),
     ("abandons_transfer", |oracle, fact| {
         oracle.begins(|cluster| cluster.successor(fact.who()) != Some(fact.whom()))
@@ -83,10 +103,13 @@ pub(super) const CHECKS: Table = &[
     ("sends_snapshot", |oracle, fact| {
         let mut messages = oracle.new_messages(fact.who()).into_iter();
         messages.any(|message| message.to == fact.whom() && matches!(message.body, Body::InstallSnapshot(_)))
+            && oracle.now.has_compacted(fact.who(), Index(1))
     }),
     ("installs_snapshot", |oracle, fact| {
-        matches!(oracle.received_body(), Some(Body::InstallSnapshot(_)))
-            && oracle.begins(|cluster| cluster.snapshot_index(fact.who()) == fact.index("index"))
+        installs_snapshot(oracle, fact) && oracle.now.snapshot_index(fact.who()) == fact.index("index")
+    }),
+    ("steps_down_for_snapshot", |oracle, fact| {
+        installs_snapshot(oracle, fact) && steps_down(oracle, fact)
     }),
 ];
 
@@ -141,9 +164,19 @@ fn appends(oracle: &Oracle, fact: &Claim) -> bool {
     })
 }
 
+/// Whether the leader `who` sends the entry to each of its followers as it appends it.
 fn replicates(oracle: &Oracle, fact: &Claim) -> bool {
-    let is_follower = |id| id != fact.who() && oracle.now.match_index(fact.who(), id).is_some();
-    appends(oracle, fact) && oracle.now.any(is_follower)
+    let is_follower = |id| id != fact.who() && oracle.now.members(fact.who()).contains(id);
+    replicates_to_some(oracle, fact) && oracle.now.all(|id| !is_follower(id) || sends_entry(oracle, fact, id))
+}
+
+fn replicates_to_some(oracle: &Oracle, fact: &Claim) -> bool {
+    appends(oracle, fact) && oracle.now.any(|id| sends_entry(oracle, fact, id))
+}
+
+fn sends_entry(oracle: &Oracle, fact: &Claim, to: NodeId) -> bool {
+    let sent = oracle.sent_entries(fact.who(), to);
+    names_own_entries(oracle, fact, |entry| sent.contains(&entry))
 }
 
 pub(super) fn deletes(oracle: &Oracle, fact: &Claim) -> bool {
@@ -156,11 +189,16 @@ pub(super) fn deletes(oracle: &Oracle, fact: &Claim) -> bool {
     let server = fact.who();
     names_entries(fact, [oracle.before.log(fact.who())], |entry| {
         if oracle.now.has_compacted(server, entry.index) {
-            return is_replaced(entry);
+            return is_replaced(entry) || oracle.discarded_entries(server).contains(&entry);
         }
         !oracle.now.has_entry(server, entry)
             || oracle.now.payload(server, entry.index) != oracle.before.payload(server, entry.index)
     })
+}
+
+fn installs_snapshot(oracle: &Oracle, fact: &Claim) -> bool {
+    matches!(oracle.received_body(), Some(Body::InstallSnapshot(_)))
+        && oracle.now.snapshot_index(fact.who()) > oracle.before.snapshot_index(fact.who())
 }
 
 fn rejects(oracle: &Oracle, fact: &Claim) -> bool {
@@ -177,9 +215,20 @@ pub(super) fn goes_back(oracle: &Oracle, fact: &Claim) -> bool {
     oracle.decides(fact.who(), |reason| matches!(reason, NextIndexDecreased { .. }))
 }
 
+/// A write that is named by its value must be committed for the first time.
 pub(super) fn commits(oracle: &Oracle, fact: &Claim) -> bool {
-    let is_committed = |entry: Position| oracle.newly_committed(fact.who()).any(|index| index == entry.index);
+    let names_value = thing(fact).contains('=');
+    let is_committed = |entry: Position| {
+        oracle.newly_committed(fact.who()).any(|index| index == entry.index)
+            && !(names_value && is_repeated(oracle, fact.who(), entry.index))
+    };
     oracle.before.leads(fact.who()) && names_own_entries(oracle, fact, is_committed)
+}
+
+/// Whether a server's log had the same request before `index`.
+fn is_repeated(oracle: &Oracle, server: NodeId, index: Index) -> bool {
+    let payload = |index| oracle.before.payload(server, index);
+    payload(index).is_some() && (1..index.0).any(|earlier| payload(Index(earlier)) == payload(index))
 }
 
 fn commits_with_majority(oracle: &Oracle, fact: &Claim) -> bool {

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use playground_session::model::property;
 use raft_core::aliases::ReadIndexStarted;
-use raft_core::{Body, Index, NodeId, Position, Reason, Rule};
+use raft_core::{Body, Index, NodeId, Payload, Position, Reason, Rule};
 use raft_sim::EventKind;
 
 use super::clients::{serves_read, uses_lease};
@@ -56,7 +56,9 @@ pub(super) const MISDEEDS: Table = &[
                 > 1
     }),
     ("votes_unsaved", |oracle, fact| {
-        is_off(oracle, Rule::PersistVote) && hears(oracle, fact) && votes(oracle, fact)
+        let is_saved = oracle.now.saved_state(fact.who()).voted_for == Some(fact.whom())
+            && oracle.now.saved_state(fact.who()).current_term == oracle.now.term(fact.who());
+        is_off(oracle, Rule::PersistVote) && hears(oracle, fact) && votes(oracle, fact) && !is_saved
     }),
     ("skips_own_vote", |oracle, fact| {
         oracle.now.is_candidate(fact.who()) && oracle.now.world.voted_for(fact.who()).is_none()
@@ -89,7 +91,13 @@ pub(super) const MISDEEDS: Table = &[
         commits_anything(oracle, fact) && term < Some(oracle.now.term(server))
     }),
     ("commits_unsaved", |oracle, fact| {
-        is_off(oracle, Rule::PersistBeforeAcknowledge) && commits_anything(oracle, fact)
+        let server = fact.who();
+        let index = oracle.now.commit_index(server);
+        let is_unsaved = |id| {
+            let is_counted = id == server || oracle.now.match_index(server, id) >= Some(index);
+            is_counted && !oracle.before.has_copy(id, server, index)
+        };
+        commits_anything(oracle, fact) && oracle.now.any(is_unsaved)
     }),
     ("keeps_old_term", |oracle, fact| {
         oracle.replies(fact.who(), |body| matches!(body, Body::RequestVoteReply { .. }))
@@ -108,7 +116,15 @@ pub(super) const MISDEEDS: Table = &[
     }),
     ("truncates", |oracle, fact| {
         let truncates = |reason: &Reason| matches!(reason, Reason::EntriesAccepted { truncated: 1.., .. });
-        is_off(oracle, Rule::TruncateOnlyOnConflict) && oracle.decides(fact.who(), truncates)
+        let Some(first) = oracle.received_previous().map(|previous| previous.index.next()) else {
+            return false;
+        };
+        let own_term = oracle.before.term_at(fact.who(), first);
+        let conflicts = oracle
+            .received_entries()
+            .first()
+            .is_some_and(|new| Some(new.term) != own_term);
+        oracle.decides(fact.who(), truncates) && !conflicts
     }),
     ("commits_unchecked", |oracle, fact| {
         last_checked(oracle).is_some_and(|checked| oracle.newly_committed(fact.who()).any(|index| index > checked))
@@ -117,7 +133,13 @@ pub(super) const MISDEEDS: Table = &[
         last_checked(oracle).is_some_and(|checked| acknowledged(oracle, fact) > Some(checked))
     }),
     ("trusts_hint", |oracle, fact| {
-        is_off(oracle, Rule::HintIsNotMatch) && goes_back(oracle, fact)
+        let is_matched = oracle.received().is_some_and(|rejection| match rejection.body {
+            Body::AppendEntriesRejected { hint, .. } => {
+                hint.index > Index(0) && oracle.now.match_index(fact.who(), rejection.from) >= Some(hint.index)
+            }
+            _ => false,
+        });
+        goes_back(oracle, fact) && is_matched
     }),
     ("acknowledges_unsaved", |oracle, fact| {
         let saved = oracle
@@ -128,7 +150,8 @@ pub(super) const MISDEEDS: Table = &[
     }),
     ("leaves_term_unsaved", |oracle, fact| {
         let is_new_term = oracle.now.term(fact.who()) > oracle.now.saved_state(fact.who()).current_term;
-        is_off(oracle, Rule::WriteTermWithEntries) && is_new_term && acknowledged(oracle, fact).is_some()
+        let has_appended = oracle.now.last_position(fact.who()) != oracle.before.last_position(fact.who());
+        is_off(oracle, Rule::WriteTermWithEntries) && is_new_term && has_appended
     }),
     ("skips_confirmation", |oracle, fact| {
         is_off(oracle, Rule::ConfirmLeadershipForReads) && serves_read(oracle, fact)
@@ -149,7 +172,12 @@ pub(super) const MISDEEDS: Table = &[
             && !oracle.deleted_entries(fact.who()).is_empty()
     }),
     ("switches_late", |oracle, fact| {
-        is_off(oracle, Rule::ConfigurationWhenAppended) && oracle.decides(fact.who(), |_| true)
+        let (cluster, server) = (&oracle.now, fact.who());
+        let commits_change = |index| cluster.is_member_change(server, index) || cluster.has_compacted(server, index);
+        let has_switched = oracle.before.members(server) != cluster.members(server);
+        let last = cluster.payload(server, cluster.last_position(server).index);
+        let holds_back = matches!(last, Some(Payload::Configuration(new)) if *new != cluster.members(server));
+        holds_back || has_switched && oracle.newly_committed(server).any(commits_change)
     }),
     ("applies_twice", |oracle, fact| {
         let payload = |index| oracle.before.payload(fact.who(), index);
@@ -159,10 +187,10 @@ pub(super) const MISDEEDS: Table = &[
         }) && is_off(oracle, Rule::DeduplicateRetries)
     }),
     ("times_out_in_step", |oracle, fact| {
-        is_off(oracle, Rule::RandomizedTimeouts) && times_out(oracle, fact)
+        is_off(oracle, Rule::RandomizedTimeouts) && times_out(oracle, fact) && !oracle.was_timer_forced(fact.who())
     }),
     ("resets_timer", |oracle, fact| {
-        is_off(oracle, Rule::KeepTimerOnDeniedVote) && refuses(oracle, fact)
+        refuses(oracle, fact) && oracle.has_reset_timer(fact.who())
     }),
     ("skips_no_op", |oracle, fact| {
         wins(oracle, fact) && oracle.now.last_position(fact.who()).term < oracle.now.term(fact.who())

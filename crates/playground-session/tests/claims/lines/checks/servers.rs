@@ -136,6 +136,21 @@ fn is_requested(oracle: &Oracle, fact: &Claim) -> bool {
         ) => Some(sequence::set_voters(
             members.voters().iter().map(|id| story::server(id.0)).collect(),
         )),
+        Some(command @ (Command::ChangeMembers { change } | Command::ChangeMembersAt { change, .. })) => {
+            // To promote or demote a server, it is enough that somebody counts it as a member.
+            let members = asked_server(oracle).map(|server| oracle.before.members(server));
+            match (change, members) {
+                (Change::AddVoter(id), Some(members)) if members.learners().contains(id) => Some(story::promote(id.0)),
+                (Change::AddLearner(id), Some(members)) if members.is_voter(*id) => Some(story::demote(id.0)),
+                (Change::AddVoter(id), _) if *fact.text("request") == story::promote(id.0) => {
+                    return oracle.before.any(|server| oracle.before.members(server).contains(*id));
+                }
+                (Change::AddLearner(id), _) if *fact.text("request") == story::demote(id.0) => {
+                    return oracle.before.any(|server| oracle.before.members(server).contains(*id));
+                }
+                _ => label::request_to_leader(command),
+            }
+        }
         command => command.and_then(label::request_to_leader),
     };
     request.as_ref() == Some(fact.text("request"))

@@ -37,7 +37,9 @@ pub(super) const CHECKS: Table = &[
         campaigns_after_failures(oracle, fact) && !cluster.is_quorum(server, is_reached)
     }),
     ("keeps_failing_in_step", |oracle, fact| {
-        campaigns_after_failures(oracle, fact) && !oracle.now.has_rule(Rule::RandomizedTimeouts)
+        campaigns_after_failures(oracle, fact)
+            && !oracle.now.has_rule(Rule::RandomizedTimeouts)
+            && !oracle.was_timer_forced(fact.who())
     }),
     ("catches_up", catches_up),
     ("catches_up_without_snapshot", |oracle, fact| {

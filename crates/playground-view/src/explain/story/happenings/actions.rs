@@ -1,7 +1,7 @@
 //! The happenings that come from outside the servers: commands, faults of the network, and clients.
 
 use playground_model::cluster::Switch;
-use playground_model::{Actor, AnswerView, label};
+use playground_model::{Actor, AnswerView, Role, label};
 use playground_text::{Text, beats as words, story};
 use raft_core::{Index, NodeId, ReadMode, Refusal, Rule, Settings, Term};
 use raft_sim::{ClientId, Command, Event, EventKind, Links, MessageId, Operation, RetryReason};
@@ -40,7 +40,7 @@ impl StepContext<'_> {
     }
 
     fn commanded(&self, event: &Event, command: &Command) -> Option<Happening> {
-        if let Some(request) = operator_request(command) {
+        if let Some(request) = operator_request(self.world(), command) {
             return self.administration(request);
         }
         // A command that has no line in the story has either done nothing, or is told by the event that it causes.
@@ -233,7 +233,9 @@ impl StepContext<'_> {
             }
             EventKind::TurnedAway { client, from, why, .. } if !is_down(self.world(), from) => {
                 let what = match why {
-                    RetryReason::Refused(Refusal::NotLeader { leader: Some(leader) }) => {
+                    RetryReason::Refused(Refusal::NotLeader { leader: Some(leader) })
+                        if self.role(from) != Some(Role::Leader) =>
+                    {
                         What::Redirects { leader: leader.0 }
                     }
                     _ => What::TurnsAway,

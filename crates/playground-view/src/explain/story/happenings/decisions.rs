@@ -4,13 +4,14 @@ use playground_model::{Actor, Role, Target, label};
 use playground_text::{Text, beats as words, story};
 use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceived};
 use raft_core::{
-    Configuration, EntriesRejection, IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term, VoteDenial,
+    Body, Configuration, EntriesRejection, IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term, VoteDenial,
 };
 use raft_sim::{EventKind, Server};
 
 use super::super::replication::EntryRange;
 use super::super::step::StepContext;
-use crate::explain::happening::{Denial, Happening, Load, Prelude, What};
+use crate::explain::flight::between_servers;
+use crate::explain::happening::{Denial, Happening, Load, Prelude, Recipients, What};
 use crate::queries::shows_only_terms;
 
 /// A line points at no more entries than this, which are the last ones.
@@ -22,11 +23,11 @@ impl StepContext<'_> {
             Some(decision) => decision,
             None => match self.log_decision(server, reason) {
                 Some(happening) => return Some(happening),
-                None => self.other_decision(reason)?,
+                None => self.other_decision(server, reason)?,
             },
         };
         let things = match what {
-            What::StepsDown { .. } => self.deleted_entries(server),
+            What::StepsDown { .. } | What::InstallsSnapshot { .. } => self.deleted_entries(server),
             _ => Vec::new(),
         };
         Some(Happening {
@@ -41,6 +42,8 @@ impl StepContext<'_> {
         let campaigns = |Term(term), after| {
             let after = if self.is_sole_voter(server) {
                 Prelude::SoleVoter
+            } else if self.before.stalled_disks.contains(&server) {
+                Prelude::StalledDisk
             } else {
                 after
             };
@@ -85,6 +88,7 @@ impl StepContext<'_> {
                 was_candidate: true,
                 ..
             } => (What::GivesWay, Some(leader)),
+            Reason::HigherTerm { .. } if self.has_installed_snapshot(server) => return None,
             Reason::HigherTerm { theirs, .. } if self.role_before(server) == Role::Leader => {
                 (What::StepsDown { term: theirs.0 }, None)
             }
@@ -99,13 +103,35 @@ impl StepContext<'_> {
     fn denial(&self, server: NodeId, candidate: NodeId, by: VoteDenial) -> Denial {
         let knows_leader = self.world().node_of(server).is_some_and(|node| node.leader().is_some());
         match by {
+            VoteDenial::LowerTerm { mine, .. } if self.current_term(candidate) >= Some(mine) => Denial::Late,
             VoteDenial::LowerTerm { .. } => Denial::LowerTerm,
             VoteDenial::AlreadyVoted { for_ } if for_ == server => Denial::Rival,
             VoteDenial::AlreadyVoted { .. } => Denial::AlreadyVoted,
             VoteDenial::LogBehind { .. } if self.is_log_behind(candidate, server) => Denial::LogBehind,
+            VoteDenial::LogBehind { .. } if self.has_moved_on(candidate) => Denial::Late,
             VoteDenial::LogBehind { .. } => Denial::ReportBehind,
             VoteDenial::LeaderAlive { .. } if knows_leader => Denial::LeaderAlive,
             VoteDenial::LeaderAlive { .. } => Denial::Caution,
+        }
+    }
+
+    /// A crashed server's term is the one on its disk.
+    fn current_term(&self, server: NodeId) -> Option<Term> {
+        let server = self.world().server(server)?;
+        let saved = server.disk().stable().hard_state.current_term;
+        Some(server.node().map_or(saved, raft_core::Node::current_term))
+    }
+
+    /// Whether the campaign is over that the arriving request is from.
+    fn has_moved_on(&self, candidate: NodeId) -> bool {
+        let Some(request) = self.arrived_vote_request() else {
+            return false;
+        };
+        let term = self.current_term(candidate);
+        match self.role(candidate) {
+            Some(Role::Candidate) => request.is_pre_vote || term != Some(request.term),
+            Some(Role::PreCandidate) => !request.is_pre_vote || term >= Some(request.term),
+            _ => true,
         }
     }
 
@@ -140,7 +166,8 @@ impl StepContext<'_> {
         match *reason {
             Reason::Appended { index, .. } => about(index, index, &|load| match load {
                 Load::Routine if is_retry(index) => Some(What::AppendsAgain),
-                Load::Writes if self.has_followers(server) => Some(What::Replicates),
+                // The only voter commits an entry without waiting for its copies.
+                Load::Writes if !self.is_sole_voter(server) => Some(What::Replicates(self.recipients(server, index))),
                 Load::Writes => Some(What::Appends(load)),
                 Load::Members | Load::Routine => None,
             }),
@@ -172,12 +199,17 @@ impl StepContext<'_> {
                 } else {
                     index
                 };
-                about(first, last, &|load| match load {
+                let mut commits = about(first, last, &|load| match load {
                     _ if !self.is_on_quorum(server, index) => Some(What::CommitsLostCopy),
                     _ if self.joint_before(server).is_some() && !is_joint => Some(What::LeavesJoint),
                     Load::Writes if ends_with_no_op => Some(What::CommitsWithNoOp),
                     load => Some(What::Commits(load)),
-                })
+                })?;
+                // “Commits x=1” would repeat what was said of the write's first entry.
+                if first == last && label::original(last, |index| self.world().entry(server, index)).is_some() {
+                    commits.things = vec![story::entry(label::entries_name(None, first, last))];
+                }
+                Some(commits)
             }
             Reason::CommitHeld { index, .. } => about(index, index, &|load| {
                 (load == Load::Writes).then_some(What::HoldsCommit)
@@ -195,9 +227,31 @@ impl StepContext<'_> {
         }
     }
 
-    fn has_followers(&self, leader: NodeId) -> bool {
-        let members = self.world().configuration(leader);
-        members.is_some_and(|members| members.members().any(|id| id != leader))
+    /// The followers to which a leader has sent its entry at `index` in this step.
+    fn recipients(&self, leader: NodeId, index: Index) -> Recipients {
+        let world = self.world();
+        let is_new = |id| {
+            let mut kinds = self.events.iter().map(|event| &event.kind);
+            kinds.any(|kind| matches!(*kind, EventKind::Sent { message, .. } if message == id))
+        };
+        let sent = world.in_flight().filter(|packet| is_new(packet.id));
+        let recipients: Vec<NodeId> = sent
+            .filter_map(between_servers)
+            .filter_map(|(_, message)| match &message.body {
+                Body::AppendEntries(request) if request.previous.index.0 + request.entries.len() as u64 >= index.0 => {
+                    Some(message.to)
+                }
+                _ => None,
+            })
+            .collect();
+        let mut members = world.configuration(leader).into_iter().flat_map(Configuration::members);
+        if recipients.is_empty() {
+            Recipients::None
+        } else if members.all(|id| id == leader || recipients.contains(&id)) {
+            Recipients::All
+        } else {
+            Recipients::Some
+        }
     }
 
     /// Whether enough servers still have the entry of its own term that a leader commits.
@@ -226,7 +280,7 @@ impl StepContext<'_> {
         })
     }
 
-    fn other_decision(&self, reason: &Reason) -> Option<(What, Option<NodeId>)> {
+    fn other_decision(&self, server: NodeId, reason: &Reason) -> Option<(What, Option<NodeId>)> {
         Some(match *reason {
             Reason::EntriesAccepted { from, .. } if self.arrived_append()?.is_heartbeat => {
                 (What::HearsHeartbeat, Some(from))
@@ -264,7 +318,13 @@ impl StepContext<'_> {
                 (what, None)
             }
             Reason::SnapshotNeeded { to, .. } => (What::SendsSnapshot, Some(to)),
-            Reason::SnapshotInstalled { last, .. } => (What::InstallsSnapshot { index: last.index.0 }, None),
+            Reason::SnapshotInstalled { last, .. } => {
+                let what = What::InstallsSnapshot {
+                    index: last.index.0,
+                    steps_down: self.role_before(server) == Role::Leader,
+                };
+                (what, None)
+            }
             _ => return None,
         })
     }
@@ -280,7 +340,7 @@ impl StepContext<'_> {
             } => Some((Index(matched.0 + 1 - appended), count)),
             _ => None,
         });
-        let Some((first, count)) = deleted else {
+        let Some((first, count)) = deleted.or_else(|| self.discarded_entries(server)) else {
             return Vec::new();
         };
         // Without a rule, a server also deletes the entries that it appends again at once.
@@ -293,7 +353,9 @@ impl StepContext<'_> {
         let restored = (first.0..first.0 + count).map(Index).take_while(is_back).count() as u64;
         match self.deleted_entry_names(server, Index(first.0 + restored), count - restored) {
             Some(names) if !shows_only_terms(world) => names,
-            _ if self.is_missing(Rule::TruncateOnlyOnConflict) => Vec::new(),
+            _ if self.is_missing(Rule::TruncateOnlyOnConflict) || self.is_missing(Rule::KeepMatchingSuffix) => {
+                Vec::new()
+            }
             _ => vec![words::conflicting_entries()],
         }
     }
