@@ -152,7 +152,7 @@ pub struct Effect {
     pub lasts_us: u64,
     pub server: u64,
     pub kind: EffectKind,
-    /// Whether this is a victory or a commit that a rule would have prevented, had it been on.
+    /// Whether this is a victory or a commit that lacks a real majority, or that a rule would have prevented.
     pub breaks_rule: bool,
 }
 

@@ -185,14 +185,16 @@ fn visible_message(message: &MessageView, scene: &Scene) -> MessageView {
 /// Whether a follower rejects a request only because that has overtaken the one before it. The missing entry is then
 /// on its way, or has arrived since.
 fn is_needless_rejection(message: &MessageView, scene: &Scene) -> bool {
+    let tail = |server: u64| scene.activity.tails.get(server as usize - 1);
     let was_overtaken = |other: &MessageView| {
-        matches!(other.kind, MessageKind::Entries(_))
-            && (other.from, other.to) == (message.to, message.from)
+        let is_next = |index| tail(message.from).is_some_and(|tail| tail.last_index + 1 == index);
+        (other.from, other.to) == (message.to, message.from)
+            && matches!(other.cargo, Cargo::Entry(index, _) if is_next(index))
             && other.sent_us < message.sent_us
             && !other.lost
     };
     let log_end = |server: u64| {
-        let tail = scene.activity.tails.get(server as usize - 1)?;
+        let tail = tail(server)?;
         Some((tail.last_index, tail.entries.last()?.term))
     };
     let has_caught_up = || log_end(message.from).is_some() && log_end(message.from) == log_end(message.to);

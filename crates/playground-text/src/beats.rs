@@ -141,6 +141,7 @@ crate::texts! {
     denies(who: List, whom: List) = "{who} {who|refuses|refuse} to vote for {whom}.", "{who} 拒绝投票给 {whom}。";
     defends_leader(who: List, whom: List) = "{who} still {who|knows|know} of a leader and {who|refuses|refuse} {whom}.",
         "{who} 认为 Leader 还在，拒绝 {whom}。";
+    denies_as_leader(who: List, whom: List) = "{who} is still the leader and refuses {whom}.", "{who} 仍是 Leader，拒绝 {whom}。";
     /// More votes may be on their way, and the line before may have named them all.
     wins(who: List, votes) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader.", "{who} 凑够 {votes} 票，当选 Leader。";
     wins_term(who: List, votes, term) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader of term {term}.",
@@ -185,6 +186,8 @@ crate::texts! {
     commits_range(who: List, things: List) = "With copies on a majority, {who} commits {things}.", "副本已经过半，{who} 提交{things}。";
     commits_lost_copy(who: List, things: List) = "{who} commits {things}, counting a copy that is gone.", "{who} 算上一个已丢失的副本，提交了{things}。";
     commits_with_no_op(who: List, things: List) = "{who} commits its no-op, and with it {things}.", "{who} 提交空条目，{things}随之提交。";
+    learns_with_no_op(who: List, things: List) = "{who} commits its no-op, and so learns that {things} {things|was|were} committed.",
+        "{who} 提交空条目，由此得知{things}早已提交。";
     holds_commit(who: List, things: List) = "{who} cannot commit {things} yet: it is from an older term.", "{things}来自旧任期，{who} 暂不能提交。";
     learns_commit(who: List, things: List) = "{who} {who|learns|learn} of the commit and {who|applies|apply} {things}.",
         "{who} 得知已提交，应用{things}。";
@@ -193,7 +196,7 @@ crate::texts! {
     // Members and snapshots.
 
     leaves_joint(who: List) = "Once both majorities have the change, {who} moves on to the new members.",
-        "等新旧配置都有过半节点存下变更，{who} 转入新配置。";
+        "等新旧配置都有过半节点存下变更，{who} 就转入新配置。";
     commits_members(who: List) = "{who} commits the membership change.", "{who} 提交成员变更。";
     adopts_members(who: List) = "{who} {who|appends|append} the membership change.", "{who} 追加成员变更条目。";
     resigns(who: List) = "{who} commits its removal from the voters and steps down.", "{who} 提交变更后不再有投票权，随即退位。";

@@ -11,8 +11,9 @@ crate::texts! {
     // Steps, instructions and expectations.
     timed_out(script: &str) = "this did not happen in time, so the script continued without it: {script}",
         "没有等到“{script}”，脚本已继续执行";
-    true_too_early(script: &str) = "this holds only with events from before the last \"when\" ended, which no longer count: {script}",
-        "“{script}”要算上上一个“when”结束之前的事件才成立，而那些事件不再计入";
+    true_too_early(script: &str) =
+        "this needs earlier events, but only those since the previous \"when\" (or the opening election) count: {script}",
+        "“{script}”需要更早的事件才成立，但只有前一个“when”（或开场选举）之后的事件才计入";
     time_passed(script: &str) = "this time had already passed: {script}", "“{script}”的时刻已经过去";
     no_server(server, script: &str) = "there is no {server:name}: {script}", "没有 {server:name} 这个节点：“{script}”";
     no_zone(script: &str) = "there is no such zone: {script}", "没有这个机房：“{script}”";

@@ -9,6 +9,8 @@ use raft_core::{Log, NodeId, Reason, Rule};
 use raft_sim::{Command, Event, EventKind, Timeline, kv};
 
 use super::tails::entry_view;
+use crate::explain::story::starts_election;
+use crate::queries::is_on_quorum;
 
 /// About a second on screen, and shorter than the time between two heartbeats.
 const EFFECT_US: u64 = 30_000;
@@ -62,15 +64,32 @@ fn effect_begun_by(timeline: &Timeline, event: &Event, known: &[Effect]) -> Opti
         _ => event.server?,
     };
     let kind = effect_kind(timeline, event, server, known)?;
-    let is_success = matches!(kind, EffectKind::Elected | EffectKind::Committed { .. });
     Some(Effect {
-        // Without a no-op, the victory itself is still in order.
-        breaks_rule: is_success && event.missing_rule.is_some_and(|rule| rule != Rule::NoOpPerTerm),
+        breaks_rule: breaks_rule(timeline, event, server, &kind),
         at_us: event.at.0,
         lasts_us: duration_us(&kind),
         server: server.0,
         kind,
     })
+}
+
+/// Whether a victory or a commit lacks the majority that Raft requires, or a rule would otherwise have prevented it.
+fn breaks_rule(timeline: &Timeline, event: &Event, server: NodeId, kind: &EffectKind) -> bool {
+    match *kind {
+        EffectKind::Elected => {
+            let earlier = timeline.events().iter().rev().skip_while(|later| later.id > event.id);
+            let own = earlier.filter(|earlier| earlier.server == Some(server));
+            // Without a no-op, the victory itself is still in order.
+            own.take_while(|earlier| !starts_election(earlier))
+                .any(|earlier| earlier.missing_rule.is_some_and(|rule| rule != Rule::NoOpPerTerm))
+        }
+        EffectKind::Committed { index } => {
+            let world = timeline.world();
+            let is_short = |members| !is_on_quorum(world, server, members, raft_core::Index(index));
+            event.missing_rule.is_some() || world.configuration(server).is_some_and(is_short)
+        }
+        _ => false,
+    }
 }
 
 /// How an event on `server` is shown, or `None` if it has no effect.

@@ -1,7 +1,7 @@
 //! Queries about the simulated cluster that are shared by several parts of the view and the session.
 
 use playground_model::members::KnownMembers;
-use raft_core::{Index, Node, NodeId, Rule, Rules};
+use raft_core::{Configuration, Index, Node, NodeId, Rule, Rules};
 use raft_sim::{Command, Moment, Server, Timeline, World, kv};
 
 /// The running leader with the highest term.
@@ -14,6 +14,15 @@ pub fn leader_node(world: &World) -> Option<&Node<kv::Command>> {
 pub(crate) fn authority(world: &World) -> Option<&Node<kv::Command>> {
     let mut last_terms = world.servers().iter().map(|server| server.log().last_position().term);
     leader_node(world).filter(|leader| last_terms.all(|term| term <= leader.current_term()))
+}
+
+/// Whether enough of the `members` have the entry of its own term that a leader has at `index`.
+pub(crate) fn is_on_quorum(world: &World, leader: NodeId, members: &Configuration, index: Index) -> bool {
+    let term = world.node_of(leader).map(Node::current_term);
+    members.is_quorum(world.rules(), |id| {
+        let log = world.server(id).map(Server::log);
+        log.is_some_and(|log| index < log.first_index() || log.term_at(index) == term)
+    })
 }
 
 /// The number of clients in the automatic workload. The user's clients have higher numbers.

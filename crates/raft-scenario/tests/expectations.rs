@@ -118,10 +118,7 @@ fn a_count_that_spans_two_waits_is_not_said_to_lie_before_them() {
         .unwrap()
         .play();
     let message = play.failures[0].to_string();
-    assert!(
-        message.contains("only with events from before the last \"when\" ended"),
-        "{message}"
-    );
+    assert!(message.contains("only those since the previous \"when\""), "{message}");
 }
 
 #[test]

@@ -179,6 +179,7 @@ pub enum EventKind {
         /// The last entry in the snapshot.
         last: Position,
         /// The first and the last of the entries that the log has lost although the snapshot does not stand for them.
+        /// Without the property checker, this leaves out those before the snapshot's last index.
         discarded: Option<(Index, Index)>,
     },
     /// The server may answer a read from its state machine.

@@ -56,7 +56,7 @@ fn new_effects<'a>(scene: &'a Scene, oracle: &Oracle, server: NodeId) -> impl It
     effects.filter(move |effect| effect.server == server.0 && Some(effect.at_us) == now_us)
 }
 
-/// A server that loses entries to a message shows them as deleted.
+/// A server shows as deleted exactly the entries that it has lost to a message.
 fn check_deletions(scene: &Scene, oracle: &Oracle) -> Result<(), String> {
     let Some(message) = oracle.received().filter(|_| oracle.now.world.is_sound()) else {
         return Ok(());
@@ -66,12 +66,13 @@ fn check_deletions(scene: &Scene, oracle: &Oracle) -> Result<(), String> {
         EffectKind::Overwritten { first, count, .. } => Some((Index(first), count as usize)),
         _ => None,
     });
-    match (lost.first(), shown.last()) {
-        (Some(first), shown) if shown != Some((first.index, lost.len())) => {
-            Err(format!("{} has lost {lost:?}, but shows {shown:?}", message.to))
-        }
-        _ => Ok(()),
+    let shown = shown.last();
+    // Another message can have arrived at the same instant, so an effect that is no news in this step is not judged.
+    let is_news = oracle.before.log(message.to) != oracle.now.log(message.to);
+    if is_news && shown != lost.first().map(|first| (first.index, lost.len())) {
+        return Err(format!("{} has lost {lost:?}, but shows {shown:?}", message.to));
     }
+    Ok(())
 }
 
 /// A victory or a commit is green only if Raft with all its rules would allow it.
@@ -81,22 +82,17 @@ fn check_successes(scene: &Scene, oracle: &Oracle) -> Result<(), String> {
             continue;
         };
         let (kind, is_allowed) = match *reason {
-            Reason::Elected { .. } => {
-                let has_majority = oracle
-                    .before
-                    .is_majority(server, |voter| oracle.had_vote(server, voter));
-                (EffectKind::Elected, has_majority)
+            Reason::Elected { term, .. } => {
+                let has_voted = |voter| oracle.has_voted(voter, server, term);
+                (EffectKind::Elected, oracle.before.is_majority(server, has_voted))
             }
             Reason::MajorityMatched { index, .. } if oracle.now.leads(server) => {
-                let has_matched =
-                    |id| id == server || oracle.now.match_index(server, id).is_none_or(|its| its >= index);
-                let is_own = oracle
-                    .now
-                    .term_at(server, index)
-                    .is_none_or(|term| term == oracle.now.term(server));
+                let term = oracle.now.term(server);
+                let has_copy =
+                    |id| oracle.now.has_entry(id, Position { index, term }) || oracle.now.has_compacted(id, index);
                 let has_majority =
-                    oracle.before.is_majority(server, has_matched) || oracle.now.is_majority(server, has_matched);
-                (EffectKind::Committed { index: index.0 }, is_own && has_majority)
+                    oracle.now.is_majority(server, has_copy) || oracle.before.is_majority(server, has_copy);
+                (EffectKind::Committed { index: index.0 }, has_majority)
             }
             _ => continue,
         };
@@ -157,6 +153,15 @@ fn check_script(script: &str) -> Result<(), String> {
 fn an_outdated_leader_accuses_nobody() {
     let script = "version: 2\ntitle: t\nleader: S1\ntimeouts: manual\n\
         at 0 ms: isolate S1; write x=1 to S1; time out S2\nwhen S2 has committed 2: crash S2\n+20 ms: say: Done.";
+    assert_eq!(check_script(script), Ok(()));
+}
+
+#[test]
+fn a_victory_is_not_green_if_an_earlier_vote_was_from_another_term() {
+    let script = "version: 2\ntitle: t\ntimeouts: manual\nlatency: 10 ms\nwithout: match-vote-term\n\
+        at 0 ms: partition S1, S3 | S2 | S4, S5; delay the next vote from S3 by 40 ms; time out S1\n\
+        +30 ms: drop every RequestVote from S1 to S3; heal S1 <-> S2; latency S1 <-> S2 30 ms; time out S1\n\
+        when S1 leads: say: Done.";
     assert_eq!(check_script(script), Ok(()));
 }
 

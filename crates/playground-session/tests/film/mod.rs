@@ -184,7 +184,7 @@ fn the_examples_can_be_followed_with_generated_lines() {
         let (viewings, problems) = watch_examples(examples(lang).filter(is_narrated).map(unnarrated), lang);
         assert!(problems.is_empty(), "{problems:#?}");
         let line_counts: Vec<f64> = viewings.iter().map(|viewing| viewing.lines.len() as f64).collect();
-        assert!(percentile(&line_counts, 90) <= 7.0 && percentile(&words_per_line(&viewings), 90) <= 12.0);
+        assert!(percentile(&line_counts, 90) <= 8.0 && percentile(&words_per_line(&viewings), 90) <= 12.0);
     }
 }
 

@@ -163,7 +163,10 @@ pub enum What {
         index: u64,
     },
     Commits(Load),
-    CommitsWithNoOp,
+    CommitsWithNoOp {
+        /// Whether an earlier leader had committed the writes, so that this one only learns of that.
+        were_committed: bool,
+    },
     /// A server has lost what it acknowledged, so no majority has the entries.
     CommitsLostCopy,
     HoldsCommit,
@@ -247,17 +250,19 @@ pub enum Denial {
     /// The candidate has moved on, and the picture no longer shows why its request falls short.
     Late,
     LeaderAlive,
+    /// The server is the leader itself.
+    Leading,
     /// The server knows no leader, but one may still rely on it, as after a restart.
     Caution,
 }
 
 /// The followers to which a leader sends a new entry at once. It sends none to a follower whose log it is still
 /// probing, or whose window is full.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Recipients {
-    All,
-    Some,
     None,
+    Some,
+    All,
 }
 
 /// What some entries hold.
@@ -303,9 +308,9 @@ impl What {
             action if action.is_action() => Weight::Essential,
             IsDropped { is_notable: true } | IsDelayed | IsDuplicated => Weight::TurningPoint,
             Wins { .. } | StepsDown { .. } | LosesQuorum | Overwrites | HoldsCommit => Weight::TurningPoint,
-            Commits(Load::Writes | Load::Members) | CommitsWithNoOp | LeavesJoint => Weight::TurningPoint,
+            Commits(Load::Writes | Load::Members) | CommitsWithNoOp { .. } | LeavesJoint => Weight::TurningPoint,
             Answers(_) | Denies(Denial::LogBehind | Denial::ReportBehind) => Weight::TurningPoint,
-            Denies(Denial::LeaderAlive | Denial::Caution) => Weight::TurningPoint,
+            Denies(Denial::LeaderAlive | Denial::Leading | Denial::Caution | Denial::Late) => Weight::TurningPoint,
             InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer | AdoptsTerm { .. } => Weight::TurningPoint,
             SplitsVote | CatchesUp { .. } => Weight::TurningPoint,
             Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => Weight::Stage,
@@ -359,7 +364,7 @@ impl What {
     }
 
     pub fn commits_writes(&self) -> bool {
-        matches!(self, What::Commits(Load::Writes) | What::CommitsWithNoOp)
+        matches!(self, What::Commits(Load::Writes) | What::CommitsWithNoOp { .. })
     }
 
     pub fn is_victory(&self) -> bool {
@@ -445,7 +450,7 @@ impl Happening {
             LinkTakes(_) | Sets(_) | AreLost => Some(Layer::Links),
             HearsHeartbeat => Some(Layer::Heartbeats),
             Votes { .. } | Denies(_) | IgnoresOutsider => Some(Layer::Elections),
-            Commits(_) | CommitsWithNoOp | CommitsLostCopy | HoldsCommit => Some(Layer::Commits),
+            Commits(_) | CommitsWithNoOp { .. } | CommitsLostCopy | HoldsCommit => Some(Layer::Commits),
             _ => None,
         };
         self.actors().all(|actor| layers.shows_actor(actor)) && needed_layer.is_none_or(|layer| layers.has(layer))

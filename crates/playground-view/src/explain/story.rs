@@ -26,7 +26,7 @@ use std::ops::RangeInclusive;
 
 use playground_text::Text;
 use raft_core::aliases::TimeoutNowReceived;
-use raft_core::{Configuration, Instant, NodeId, Reason};
+use raft_core::{Configuration, Index, Instant, NodeId, Reason};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timeline};
 
 use self::elections::VoteRequest;
@@ -67,6 +67,8 @@ struct StateBefore {
     notable_messages: Vec<(MessageId, Text, bool)>,
     appends: Vec<Append>,
     vote_requests: Vec<VoteRequest>,
+    /// The last index that any server had committed.
+    committed_index: Index,
     roles: Vec<(NodeId, Role)>,
     /// The running servers' configurations.
     configurations: Vec<(NodeId, Configuration)>,
@@ -92,6 +94,10 @@ impl StateBefore {
         self.appends.extend(world.in_flight().filter_map(Append::of));
         self.vote_requests.clear();
         self.vote_requests.extend(world.in_flight().filter_map(VoteRequest::of));
+
+        self.committed_index = world
+            .properties()
+            .map_or(Index(0), |checker| checker.committed().last_index());
 
         let servers = world.servers().iter();
         self.roles.clear();

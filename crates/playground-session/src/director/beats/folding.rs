@@ -3,7 +3,7 @@
 //! That line names one leader, and says of each write that it is committed. Anything less keeps its separate lines.
 
 use playground_model::Target;
-use playground_view::explain::happening::{Happening, Weight, What};
+use playground_view::explain::happening::{Happening, Load, Weight, What};
 
 use crate::director::flights::{self, Flight};
 
@@ -11,16 +11,34 @@ use crate::director::flights::{self, Flight};
 pub(super) type Group<'a> = Vec<&'a Happening>;
 
 /// Makes one group of each write from `first` on that is committed before anything else of note happens.
-pub(super) fn fold_writes(groups: &mut Vec<Group>, first: usize, flights: &[Flight]) {
+pub(super) fn fold_writes(groups: &mut Vec<Group>, first: usize, awaited_steps: &[u64], flights: &[Flight]) {
     for nth in (first..groups.len()).rev() {
-        if let Some((whole, count)) = whole_write(&groups[nth], &groups[nth + 1..], flights) {
+        if let Some((whole, count)) = whole_write(&groups[nth], &groups[nth + 1..], awaited_steps, flights) {
             groups.splice(nth..=nth + count, [whole]);
         }
     }
 }
 
+/// Whether the script has waited for a group. It often waits for a no-op or a heartbeat only to let the cluster settle.
+pub(super) fn is_awaited(group: &Group, awaited_steps: &[u64]) -> bool {
+    let settles = |what: &What| {
+        matches!(
+            what,
+            What::Appends(Load::Routine) | What::Commits(Load::Routine) | What::HearsHeartbeat
+        )
+    };
+    group
+        .iter()
+        .any(|member| awaited_steps.contains(&member.moment.step) && !settles(&member.what))
+}
+
 /// All stages of the writes that a group begins, and how many of the `later` groups they replace.
-fn whole_write<'a>(begun: &Group<'a>, later: &[Group<'a>], flights: &[Flight]) -> Option<(Group<'a>, usize)> {
+fn whole_write<'a>(
+    begun: &Group<'a>,
+    later: &[Group<'a>],
+    awaited_steps: &[u64],
+    flights: &[Flight],
+) -> Option<(Group<'a>, usize)> {
     let first = begun[0];
     let leader = match first.what {
         What::Writes => &first.whom,
@@ -28,7 +46,7 @@ fn whole_write<'a>(begun: &Group<'a>, later: &[Group<'a>], flights: &[Flight]) -
         _ => return None,
     };
     let is_stage = |group: &&Group| match group[0].what {
-        What::Replicates(_) | What::Commits(_) | What::CommitsWithNoOp | What::ConfirmsWrites => {
+        What::Replicates(_) | What::Commits(_) | What::CommitsWithNoOp { .. } | What::ConfirmsWrites => {
             group[0].who == *leader
         }
         What::Appends(_) => flights::cause(flights, group[0]).is_some_and(|copy| *leader == [copy.sender]),
@@ -40,7 +58,9 @@ fn whole_write<'a>(begun: &Group<'a>, later: &[Group<'a>], flights: &[Flight]) -
     };
     let count = later
         .iter()
-        .take_while(|group| is_stage(group) || group[0].weight() <= Weight::Detail)
+        .take_while(|group| {
+            is_stage(group) || (group[0].weight() <= Weight::Detail && !is_awaited(group, awaited_steps))
+        })
         .count();
 
     let mut whole = begun.clone();
@@ -49,7 +69,7 @@ fn whole_write<'a>(begun: &Group<'a>, later: &[Group<'a>], flights: &[Flight]) -
     // Whatever comes after the next group has begun plays under another line.
     whole.retain(|stage| later.get(count).is_none_or(|next| stage.moment < next[0].moment));
 
-    let named = || whole.iter().filter(|stage| stage.what == first.what);
+    let named = || whole.iter().filter(|stage| stage.what.is_like(&first.what));
     let share_one_fate =
         named().all(|write| named().all(|other| write.can_join(other)) && is_committed(write, &whole, flights));
     share_one_fate.then_some((whole, count))

@@ -56,7 +56,10 @@ impl LeadIn {
         if happening.what.is_action() {
             return LeadIn::at(at_us);
         }
-        let is_done_to_message = matches!(happening.what, What::IsDelayed | What::IsDuplicated);
+        let is_done_to_message = matches!(
+            happening.what,
+            What::IsDropped { .. } | What::IsDelayed | What::IsDuplicated
+        );
         let Some(message) = flights::cause(&footage.flights, happening).filter(|_| !is_done_to_message) else {
             return LeadIn {
                 from_us: at_us.saturating_sub(footage.glance_us),

@@ -10,7 +10,7 @@ use playground_model::{Actor, Layers};
 use playground_view::explain::happening::{Deed, Happening, Weight, What};
 use raft_sim::Moment;
 
-use super::folding::{Group, fold_writes};
+use super::folding::{Group, fold_writes, is_awaited};
 use crate::director::cue::Footage;
 use crate::director::gesture::GestureKind;
 
@@ -54,9 +54,9 @@ pub(super) fn main_groups<'a>(
     } else {
         first_commit.map_or(groups.len(), |nth| nth + 1)
     };
-    fold_writes(&mut groups, routine_from, &footage.flights);
-
     let awaited_steps: Vec<u64> = awaited_steps.iter().map(|&step| footage.awaited_step(step)).collect();
+    fold_writes(&mut groups, routine_from, &awaited_steps, &footage.flights);
+
     let last_plot = groups.iter().rposition(|group| is_plot(group, footage));
     let mut ranking: Vec<(Weight, Standing, usize)> = (0..groups.len())
         .map(|nth| {
@@ -179,16 +179,22 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
     {
         return Weight::Essential;
     }
+    if is_awaited(&groups[nth], awaited_steps) {
+        return Weight::Essential;
+    }
+    // One instruction can catch any number of messages, and the first stands for all.
+    let is_fault = matches!(
+        first.what,
+        What::IsDropped { is_notable: true } | What::IsDelayed | What::IsDuplicated
+    );
+    if is_fault && earlier().all(|other| other.what != first.what) {
+        return Weight::Essential;
+    }
     if groups[nth]
         .iter()
         .any(|member| awaited_steps.contains(&member.moment.step))
     {
-        // The script often waits for a no-op or a heartbeat only to let the cluster settle.
-        return weight.max(if weight == Weight::Routine {
-            Weight::Detail
-        } else {
-            Weight::Essential
-        });
+        return weight.max(Weight::Detail);
     }
     // Groups that overlap, such as the votes for two rivals, are the sides of one round.
     let is_earlier_round = |other: &Happening| {

@@ -219,3 +219,25 @@ fn no_server_is_left_out_of_a_common_timeout() {
         &["S4 times out and first asks for pre-votes."],
     );
 }
+
+#[test]
+fn a_new_leader_only_learns_of_an_earlier_commit() {
+    check(
+        "servers: 3\ntimeouts: manual\nat 0 ms: write x=1 by c1 to S1\n\
+         when c1 was told x=1: crash S1; time out S2\nwhen S2 has committed an entry of its term",
+        &beats::commits_with_no_op(servers(&[2]), values(&["x=1"])),
+        &["S2 commits its no-op, and so learns that x=1 was committed."],
+    );
+}
+
+#[test]
+fn faults_of_messages_and_awaited_details_are_told() {
+    check_told(
+        "servers: 3\ntimeouts: manual\nat 0 ms: delay the next entries from S1 to S2 by 120 ms; write x=1 by c1 to S1\n\
+         when c1 was told x=1: write x=2 by c1 to S1\nwhen S2 rejected the entries of S1\nwhen S2 has entry 3",
+        &[
+            "The network delays a message from S1 to S2.",
+            "S2 lacks entry 2 and rejects S1’s request.",
+        ],
+    );
+}

@@ -21,10 +21,10 @@ impl Happening {
         if let (What::Links(_), What::Links(_)) = (&self.what, &other.what) {
             return true;
         }
-        if self.times_out_with(other) {
-            return true;
-        }
-        if self.what != other.what || self.violates != other.violates {
+        let is_same_kind = self.what == other.what
+            || self.what.is_replication() && other.what.is_replication()
+            || self.times_out_with(other);
+        if !is_same_kind || self.violates != other.violates {
             return false;
         }
         let part = match (
@@ -45,13 +45,13 @@ impl Happening {
 
     /// Adds a later happening. It [must fit](Happening::can_join) each of those that have been joined so far.
     pub fn join(&mut self, later: &Happening) {
-        if let (What::Links(links), What::Links(later_links)) = (&mut self.what, &later.what) {
-            links.add(later_links);
-        }
-        if self.what != later.what
-            && let What::Campaigns { after, .. } = &mut self.what
-        {
-            *after = Prelude::Timeouts;
+        let differs = self.what != later.what;
+        match (&mut self.what, &later.what) {
+            (What::Links(links), What::Links(later_links)) => links.add(later_links),
+            // The line claims only what holds for both.
+            (What::Replicates(recipients), What::Replicates(others)) => *recipients = (*recipients).min(*others),
+            (What::Campaigns { after, .. }, _) if differs => *after = Prelude::Timeouts,
+            _ => {}
         }
         add_missing(&mut self.who, &later.who);
         add_missing(&mut self.whom, &later.whom);
@@ -71,7 +71,7 @@ impl Happening {
             }
             _ => false,
         };
-        times_out(self) && times_out(other) && self.moment.at == other.moment.at
+        times_out(self) && times_out(other) && self.moment.at == other.moment.at && self.who != other.who
     }
 }
 

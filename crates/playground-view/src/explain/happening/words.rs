@@ -108,6 +108,7 @@ impl Happening {
             What::Denies(Denial::ReportBehind) => words::denies_old_report(who, whom),
             What::Denies(Denial::Late) => words::denies_late(who, whom),
             What::Denies(Denial::LeaderAlive) => words::defends_leader(who, whom),
+            What::Denies(Denial::Leading) => words::denies_as_leader(who, whom),
             What::Denies(Denial::Caution) => words::denies(who, whom),
             What::Wins { term, votes: None } => words::wins_both(who, term),
             What::Wins {
@@ -140,7 +141,8 @@ impl Happening {
             What::Commits(Load::Members) => words::commits_members(who),
             What::Commits(_) if self.entries.len() > things.len() => words::commits_range(who, things),
             What::Commits(_) => words::commits(who, things),
-            What::CommitsWithNoOp => words::commits_with_no_op(who, things),
+            What::CommitsWithNoOp { were_committed: false } => words::commits_with_no_op(who, things),
+            What::CommitsWithNoOp { were_committed: true } => words::learns_with_no_op(who, things),
             What::CommitsLostCopy => words::commits_lost_copy(who, things),
             What::HoldsCommit => words::holds_commit(who, things),
             What::Applies if has_commits => words::learns_commit(who, things),

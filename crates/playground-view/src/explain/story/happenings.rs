@@ -222,6 +222,13 @@ impl StepContext<'_> {
         }
     }
 
+    /// Whether an entry repeats a request from earlier in a server's log, or in its snapshot.
+    fn is_copy(&self, server: NodeId, index: Index) -> bool {
+        let world = self.world();
+        let compacted = |index| world.properties()?.committed().get(index);
+        label::original(index, |index| world.entry(server, index).or_else(|| compacted(index))).is_some()
+    }
+
     /// The names of some entries in a server's log, and what they hold. No-ops and retries are named only if there is
     /// nothing else.
     fn entry_names(&self, server: NodeId, first: Index, last: Index) -> (Vec<Text>, Load) {
@@ -233,9 +240,7 @@ impl StepContext<'_> {
             .filter_map(|index| Some((index, entry_at(index)?)))
         {
             match &entry.payload {
-                Payload::Command(command)
-                    if self.timeline.is_own(command.client) && label::original(index, entry_at).is_none() =>
-                {
+                Payload::Command(command) if self.timeline.is_own(command.client) && !self.is_copy(server, index) => {
                     writes.push(story::entry(label::entry_name(entry)));
                 }
                 Payload::Configuration(_) => has_members = true,

@@ -79,6 +79,9 @@ pub(super) const CHECKS: Table = &[
     ("defends_leader", |oracle, fact| {
         denies(oracle, fact) && oracle.now.known_leader(fact.who()).is_some()
     }),
+    ("denies_as_leader", |oracle, fact| {
+        denies(oracle, fact) && oracle.now.leads(fact.who())
+    }),
     ("wins", wins_with_votes),
     ("wins_term", |oracle, fact| {
         wins_with_votes(oracle, fact) && is_in_term(oracle, fact)

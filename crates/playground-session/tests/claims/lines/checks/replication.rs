@@ -58,12 +58,13 @@ pub(super) const CHECKS: Table = &[
         commits(oracle, fact) && !is_on_majority(oracle, fact.who(), oracle.now.commit_index(fact.who()))
     }),
     ("commits_with_no_op", |oracle, fact| {
-        let (cluster, server) = (&oracle.before, fact.who());
-        let is_own_no_op = |index| {
-            cluster.payload(server, index) == Some(&Payload::NoOp)
-                && cluster.term_at(server, index) == Some(cluster.term(server))
-        };
-        commits(oracle, fact) && oracle.newly_committed(server).any(is_own_no_op)
+        // Some of the writes may have been committed before, but not all of them.
+        let last_write = oracle.now.commit_index(fact.who()).previous();
+        commits_with_no_op(oracle, fact) && oracle.before.committed().last_index() < last_write
+    }),
+    ("learns_with_no_op", |oracle, fact| {
+        let was_committed = |entry: Position| entry.index <= oracle.before.committed().last_index();
+        commits_with_no_op(oracle, fact) && names_own_entries(oracle, fact, was_committed)
     }),
     ("holds_commit", |oracle, fact| {
         let (cluster, server) = (&oracle.now, fact.who());
@@ -225,10 +226,22 @@ pub(super) fn commits(oracle: &Oracle, fact: &Claim) -> bool {
     oracle.before.leads(fact.who()) && names_own_entries(oracle, fact, is_committed)
 }
 
-/// Whether a server's log had the same request before `index`.
+/// Whether the request in a server's entry at `index` has been committed before.
 fn is_repeated(oracle: &Oracle, server: NodeId, index: Index) -> bool {
-    let payload = |index| oracle.before.payload(server, index);
-    payload(index).is_some() && (1..index.0).any(|earlier| payload(Index(earlier)) == payload(index))
+    let committed = oracle.before.committed();
+    let mut earlier = committed
+        .iter_from(committed.first_index())
+        .take_while(|(at, _)| *at < index);
+    earlier.any(|(_, entry)| Some(&entry.payload) == oracle.before.payload(server, index))
+}
+
+fn commits_with_no_op(oracle: &Oracle, fact: &Claim) -> bool {
+    let (cluster, server) = (&oracle.before, fact.who());
+    let is_own_no_op = |index| {
+        cluster.payload(server, index) == Some(&Payload::NoOp)
+            && cluster.term_at(server, index) == Some(cluster.term(server))
+    };
+    commits(oracle, fact) && oracle.newly_committed(server).any(is_own_no_op)
 }
 
 fn commits_with_majority(oracle: &Oracle, fact: &Claim) -> bool {

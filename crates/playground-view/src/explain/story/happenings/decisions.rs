@@ -6,13 +6,13 @@ use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceive
 use raft_core::{
     Body, Configuration, EntriesRejection, IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term, VoteDenial,
 };
-use raft_sim::{EventKind, Server};
+use raft_sim::EventKind;
 
 use super::super::replication::EntryRange;
 use super::super::step::StepContext;
 use crate::explain::flight::between_servers;
 use crate::explain::happening::{Denial, Happening, Load, Prelude, Recipients, What};
-use crate::queries::shows_only_terms;
+use crate::queries::{is_on_quorum, shows_only_terms};
 
 /// A line points at no more entries than this, which are the last ones.
 const POINTED_ENTRIES_MAX: u64 = 4;
@@ -110,6 +110,7 @@ impl StepContext<'_> {
             VoteDenial::LogBehind { .. } if self.is_log_behind(candidate, server) => Denial::LogBehind,
             VoteDenial::LogBehind { .. } if self.has_moved_on(candidate) => Denial::Late,
             VoteDenial::LogBehind { .. } => Denial::ReportBehind,
+            VoteDenial::LeaderAlive { .. } if self.role(server) == Some(Role::Leader) => Denial::Leading,
             VoteDenial::LeaderAlive { .. } if knows_leader => Denial::LeaderAlive,
             VoteDenial::LeaderAlive { .. } => Denial::Caution,
         }
@@ -161,7 +162,7 @@ impl StepContext<'_> {
         let is_retry = |index| {
             let payload = self.payload(server, index, index);
             let is_own = matches!(payload, Some(Payload::Command(command)) if self.timeline.is_own(command.client));
-            is_own && label::original(index, |index| self.world().entry(server, index)).is_some()
+            is_own && self.is_copy(server, index)
         };
         match *reason {
             Reason::Appended { index, .. } => about(index, index, &|load| match load {
@@ -194,7 +195,9 @@ impl StepContext<'_> {
                 let ends_with_no_op = matches!(self.payload(server, index, index), Some(Payload::NoOp));
                 let is_joint = self.world().configuration(server).is_some_and(Configuration::is_joint);
                 let first = self.applied_range(server)?.first;
-                let last = if ends_with_no_op && first < index {
+                let follows_writes =
+                    first < index && self.entry_names(server, first, index.previous()).1 == Load::Writes;
+                let last = if ends_with_no_op && follows_writes {
                     index.previous()
                 } else {
                     index
@@ -202,11 +205,13 @@ impl StepContext<'_> {
                 let mut commits = about(first, last, &|load| match load {
                     _ if !self.is_on_quorum(server, index) => Some(What::CommitsLostCopy),
                     _ if self.joint_before(server).is_some() && !is_joint => Some(What::LeavesJoint),
-                    Load::Writes if ends_with_no_op => Some(What::CommitsWithNoOp),
+                    Load::Writes if ends_with_no_op => Some(What::CommitsWithNoOp {
+                        were_committed: last <= self.before.committed_index,
+                    }),
                     load => Some(What::Commits(load)),
                 })?;
                 // “Commits x=1” would repeat what was said of the write's first entry.
-                if first == last && label::original(last, |index| self.world().entry(server, index)).is_some() {
+                if first == last && self.is_copy(server, last) {
                     commits.things = vec![story::entry(label::entries_name(None, first, last))];
                 }
                 Some(commits)
@@ -256,14 +261,8 @@ impl StepContext<'_> {
 
     /// Whether enough servers still have the entry of its own term that a leader commits.
     fn is_on_quorum(&self, leader: NodeId, index: Index) -> bool {
-        let world = self.world();
-        let term = world.node_of(leader).map(raft_core::Node::current_term);
-        let has_copy = |id| {
-            let log = world.server(id).map(Server::log);
-            log.is_some_and(|log| index < log.first_index() || log.term_at(index) == term)
-        };
         self.configuration_before(leader)
-            .is_none_or(|members| members.is_quorum(world.rules(), has_copy))
+            .is_none_or(|members| is_on_quorum(self.world(), leader, members, index))
     }
 
     /// Whether a server applies a retry or a failed compare-and-set in this step.
