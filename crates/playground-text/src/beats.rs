@@ -23,11 +23,8 @@ crate::texts! {
     restarts(who: List) = "{who} {who|restarts|restart}.", "{who} 重启。";
     restarts_empty(who: List) = "{who} {who|restarts|restart} with an empty disk.", "{who} 重启，磁盘是空的。";
     restarts_without(who: List, things: List) = "{who} {who|restarts|restart} without {things}.", "{who} 重启，没落盘的{things}丢了。";
-    restarts_without_vote(who: List) = "{who} {who|restarts|restart} with no record of {who|its vote|their votes}.",
-        "{who} 重启，忘了自己投过票。";
-    restarts_without_uncounted_vote(who: List) =
-        "{who} {who|restarts|restart} without {who|its unsaved vote|their unsaved votes}, which nobody has counted.",
-        "{who} 重启，没落盘的选票丢了，好在它还没被计入。";
+    restarts_without_unsaved_vote(who: List) = "{who} {who|restarts|restart} without {who|its unsaved vote|their unsaved votes}.",
+        "{who} 重启，没落盘的选票丢了。";
     restarts_in_older_term(who: List, term) = "{who} {who|restarts|restart}, back in term {term}.", "{who} 重启，退回了任期 {term}。";
     pauses(who: List) = "{who} {who|is|are} paused.", "{who} 暂停运行。";
     resumes(who: List) = "{who} {who|resumes|resume}.", "{who} 恢复运行。";
@@ -186,7 +183,7 @@ crate::texts! {
     commits_range(who: List, things: List) = "With copies on a majority, {who} commits {things}.", "副本已经过半，{who} 提交{things}。";
     commits_lost_copy(who: List, things: List) = "{who} commits {things}, counting a copy that is gone.", "{who} 算上一个已丢失的副本，提交了{things}。";
     commits_with_no_op(who: List, things: List) = "{who} commits its no-op, and with it {things}.", "{who} 提交空条目，{things}随之提交。";
-    learns_with_no_op(who: List, things: List) = "{who} commits its no-op, and so learns that {things} {things|was|were} committed.",
+    learns_with_no_op(who: List, things: List) = "{who} commits its no-op, and learns that {things} had been committed.",
         "{who} 提交空条目，由此得知{things}早已提交。";
     holds_commit(who: List, things: List) = "{who} cannot commit {things} yet: it is from an older term.", "{things}来自旧任期，{who} 暂不能提交。";
     learns_commit(who: List, things: List) = "{who} {who|learns|learn} of the commit and {who|applies|apply} {things}.",
@@ -199,7 +196,7 @@ crate::texts! {
         "等新旧配置都有过半节点存下变更，{who} 就转入新配置。";
     commits_members(who: List) = "{who} commits the membership change.", "{who} 提交成员变更。";
     adopts_members(who: List) = "{who} {who|appends|append} the membership change.", "{who} 追加成员变更条目。";
-    resigns(who: List) = "{who} commits its removal from the voters and steps down.", "{who} 提交变更后不再有投票权，随即退位。";
+    resigns(who: List) = "{who}’s removal from the voters is committed, so it steps down.", "变更已提交，{who} 不再有投票权，随即退位。";
     learns_removal(who: List) = "{who} {who|learns|learn} that {who|it is|they are} no longer in the cluster.", "{who} 得知自己已被移出集群。";
     abandons_transfer(who: List, whom: List) = "{who} gives up on the transfer to {whom}.", "{who} 放弃向 {whom} 移交领导权。";
     takes_snapshot(who: List, index) = "{who} {who|takes|take} a snapshot up to entry {index}.", "{who} 生成快照，截至条目 {index}。";
@@ -250,7 +247,7 @@ crate::texts! {
     wins_by_old_vote(who: List) = "{who} counts an old vote and wins", "{who} 算上旧任期的选票，当选了";
     counts_vote_twice(who: List) = "{who} counts one vote twice and wins", "{who} 把一票算成两票，当选了";
     votes_for_old_log(who: List) = "{who} {who|votes|vote} for a candidate that is behind", "{who} 投给了日志落后的 Candidate";
-    compares_lengths(who: List) = "{who} {who|judges|judge} the candidate’s log by its length", "{who} 只比较日志的长度";
+    compares_lengths(who: List) = "{who} {who|compares|compare} only the lengths of the logs", "{who} 只比较日志的长度";
     refuses_equal_log(who: List) = "{who} {who|refuses|refuse} a candidate with an equal log", "{who} 连日志一样新的也拒绝";
     commits_old_entry(who: List) = "{who} commits an entry from an older term", "{who} 提交了旧任期的条目";
     commits_unsaved(who: List) = "{who} counts an unsaved copy and commits", "{who} 算上没落盘的副本就提交了";

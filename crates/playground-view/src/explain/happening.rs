@@ -48,10 +48,7 @@ pub enum What {
     /// `things` names the entries that the crash has destroyed.
     Restarts,
     RestartsEmpty,
-    /// The rule that a vote is saved before it is sent makes this harmless.
-    RestartsWithoutVote {
-        is_harmless: bool,
-    },
+    RestartsWithoutVote,
     RestartsInOlderTerm(u64),
     Pauses,
     Resumes,
@@ -350,7 +347,7 @@ impl What {
         use What::*;
         let restarts = matches!(
             self,
-            Restarts | RestartsEmpty | RestartsWithoutVote { .. } | RestartsInOlderTerm(_)
+            Restarts | RestartsEmpty | RestartsWithoutVote | RestartsInOlderTerm(_)
         );
         restarts
             || matches!(

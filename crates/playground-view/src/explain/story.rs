@@ -26,7 +26,7 @@ use std::ops::RangeInclusive;
 
 use playground_text::Text;
 use raft_core::aliases::TimeoutNowReceived;
-use raft_core::{Configuration, Index, Instant, NodeId, Reason};
+use raft_core::{Configuration, Index, Instant, NodeId, Reason, Rule};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timeline};
 
 use self::elections::VoteRequest;
@@ -70,6 +70,8 @@ struct StateBefore {
     /// The last index that any server had committed.
     committed_index: Index,
     roles: Vec<(NodeId, Role)>,
+    /// Each leader's followers and their matchIndex, but only while a rejection can change that.
+    match_indexes: Vec<(NodeId, NodeId, Index)>,
     /// The running servers' configurations.
     configurations: Vec<(NodeId, Configuration)>,
     stalled_disks: Vec<NodeId>,
@@ -106,6 +108,7 @@ impl StateBefore {
 
         self.update_configurations(timeline);
         self.update_faults(timeline);
+        self.update_match_indexes(timeline);
 
         self.ballots.clear();
         self.ballots.extend(world.running_nodes().filter_map(Ballot::of));
@@ -117,6 +120,22 @@ impl StateBefore {
         let current = || world.running_nodes().map(|node| (node.id(), node.configuration()));
         if !current().eq(self.configurations.iter().map(|(id, members)| (*id, members))) {
             self.configurations = current().map(|(id, members)| (id, members.clone())).collect();
+        }
+    }
+
+    fn update_match_indexes(&mut self, timeline: &Timeline) {
+        self.match_indexes.clear();
+        let world = timeline.world();
+        if world.rules().has(Rule::HintIsNotMatch) {
+            return;
+        }
+        for node in world.running_nodes() {
+            let followers = node
+                .leader_state()
+                .into_iter()
+                .flat_map(|leader| leader.progress.iter());
+            self.match_indexes
+                .extend(followers.map(|(id, progress)| (node.id(), id, progress.match_index)));
         }
     }
 

@@ -226,7 +226,7 @@ fn a_new_leader_only_learns_of_an_earlier_commit() {
         "servers: 3\ntimeouts: manual\nat 0 ms: write x=1 by c1 to S1\n\
          when c1 was told x=1: crash S1; time out S2\nwhen S2 has committed an entry of its term",
         &beats::commits_with_no_op(servers(&[2]), values(&["x=1"])),
-        &["S2 commits its no-op, and so learns that x=1 was committed."],
+        &["S2 commits its no-op, and learns that x=1 had been committed."],
     );
 }
 

@@ -70,7 +70,7 @@ const CASES: &[Case] = &[
             ("crash S2", 3_000),
             ("restart S2", 1_000),
         ],
-        &["S2 restarts without its unsaved vote, which nobody has counted."],
+        &["S2 restarts without its unsaved vote."],
     ),
 ];
 

@@ -96,9 +96,9 @@ impl StepContext<'_> {
         self.events.iter().any(|event| event.kind == EventKind::TimerFired)
     }
 
-    /// Whether the step would have gone differently with a rule that is off.
-    fn is_missing(&self, rule: Rule) -> bool {
-        self.events.iter().any(|event| event.missing_rule == Some(rule))
+    /// Whether the step may have gone differently with this rule. An event names only one of the rules that are off.
+    fn may_miss(&self, rule: Rule) -> bool {
+        self.if_disabled(rule).is_some() && self.events.iter().any(|event| event.missing_rule.is_some())
     }
 
     fn effect_of_missing_rule(&self) -> Option<Happening> {
@@ -110,12 +110,21 @@ impl StepContext<'_> {
             EventKind::Because(Reason::VoteGranted { to, .. }) if event.missing_rule == Some(Rule::LogUpToDate) => {
                 event.server.is_some_and(|voter| !self.is_log_behind(to, voter))
             }
-            // A hint of no entry at all matches every log.
-            EventKind::Because(NextIndexDecreased { to, .. }) => {
-                let leader = event.server.and_then(|id| self.world().node_of(id)?.leader_state());
-                let progress = leader.and_then(|leader| leader.progress.get(to));
-                progress.is_none_or(|progress| progress.match_index == Index(0))
+            // The write that it does not wait for has nothing to do with the entries that it acknowledges.
+            EventKind::Because(Reason::EntriesAccepted { matched, .. })
+                if event.missing_rule == Some(Rule::PersistBeforeAcknowledge) =>
+            {
+                let server = event.server.and_then(|id| self.world().server(id));
+                server.is_some_and(|server| matched <= self.world().stored_index(server))
             }
+            // The hint has not raised the follower's matchIndex.
+            EventKind::Because(NextIndexDecreased { to, .. }) => event.server.is_none_or(|leader| {
+                let progress = self
+                    .world()
+                    .node_of(leader)
+                    .and_then(|node| node.leader_state()?.progress.get(to));
+                progress.is_none_or(|progress| self.before.match_indexes.contains(&(leader, to, progress.match_index)))
+            }),
             // After a pre-vote or a forced timeout, the server has only drawn its next timeout.
             _ => {
                 event.missing_rule == Some(Rule::RandomizedTimeouts)

@@ -88,7 +88,8 @@ pub(super) const CHECKS: Table = &[
         })
     }),
     ("resigns", |oracle, fact| {
-        steps_down(oracle, fact) && commits_members(oracle, fact) && !oracle.now.is_voter(fact.who())
+        let is_committed = !oracle.committed_members().is_voter(fact.who()) || !oracle.now.world.is_sound();
+        steps_down(oracle, fact) && is_committed && !oracle.now.is_voter(fact.who())
     }),
     ("learns_removal", |oracle, fact| {
         let is_out = !oracle.committed_members().contains(fact.who()) || !oracle.now.world.is_sound();

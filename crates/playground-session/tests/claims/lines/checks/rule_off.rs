@@ -133,13 +133,8 @@ pub(super) const MISDEEDS: Table = &[
         last_checked(oracle).is_some_and(|checked| acknowledged(oracle, fact) > Some(checked))
     }),
     ("trusts_hint", |oracle, fact| {
-        let is_matched = oracle.received().is_some_and(|rejection| match rejection.body {
-            Body::AppendEntriesRejected { hint, .. } => {
-                hint.index > Index(0) && oracle.now.match_index(fact.who(), rejection.from) >= Some(hint.index)
-            }
-            _ => false,
-        });
-        goes_back(oracle, fact) && is_matched
+        let has_risen = |id| oracle.now.match_index(fact.who(), id) > oracle.before.match_index(fact.who(), id);
+        goes_back(oracle, fact) && oracle.now.any(has_risen)
     }),
     ("acknowledges_unsaved", |oracle, fact| {
         let saved = oracle

@@ -38,20 +38,8 @@ pub(super) const FAULTS: Table = &[
                 },
             )
     }),
-    ("restarts_without_vote", |oracle, fact| {
+    ("restarts_without_unsaved_vote", |oracle, fact| {
         restarts(oracle, fact) && oracle.crashes[&fact.who()].lost.vote.is_some()
-    }),
-    ("restarts_without_uncounted_vote", |oracle, fact| {
-        let server = fact.who();
-        let Some(crash) = oracle.crashes.get(&server) else {
-            return false;
-        };
-        let is_counted =
-            |id| oracle.now.term(id) == crash.node.current_term() && oracle.now.vote(id, server) == Some(true);
-        restarts(oracle, fact)
-            && crash.lost.vote.is_some()
-            && !oracle.now.any(is_counted)
-            && oracle.now.has_rule(Rule::PersistVote)
     }),
     ("restarts_in_older_term", |oracle, fact| {
         restarts(oracle, fact)

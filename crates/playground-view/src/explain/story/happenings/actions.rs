@@ -3,14 +3,14 @@
 use playground_model::cluster::Switch;
 use playground_model::{Actor, AnswerView, Role, label};
 use playground_text::{Text, beats as words, story};
-use raft_core::{Index, NodeId, ReadMode, Refusal, Rule, Settings, Term};
+use raft_core::{Index, NodeId, ReadMode, Refusal, Settings, Term};
 use raft_sim::{ClientId, Command, Event, EventKind, Links, MessageId, Operation, RetryReason};
 
 use super::super::commands::duration_text;
 use super::super::step::StepContext;
 use crate::effects::log_before;
 use crate::explain::happening::{Answer, Happening, LinkChange, What};
-use crate::queries::{is_down, past_commands};
+use crate::queries::is_down;
 use crate::sequence::operator_request;
 
 impl StepContext<'_> {
@@ -153,26 +153,11 @@ impl StepContext<'_> {
                     ..restart(What::Restarts)
                 }
             }
-            Some((_, EventKind::Crashed { lost_vote: Some(_), .. })) => restart(What::RestartsWithoutVote {
-                is_harmless: self.has_always_saved_votes(),
-            }),
+            Some((_, EventKind::Crashed { lost_vote: Some(_), .. })) => restart(What::RestartsWithoutVote),
             Some((_, EventKind::Crashed { lost_term: Some(_), .. })) => restart(What::RestartsInOlderTerm(term.0)),
             _ if term == Term(0) && self.world().last_durable(server) == Index(0) => restart(What::RestartsEmpty),
             _ => restart(What::Restarts),
         }
-    }
-
-    fn has_always_saved_votes(&self) -> bool {
-        let is_switch = |(_, command): &(_, Command)| {
-            matches!(
-                command,
-                Command::SetRule {
-                    rule: Rule::PersistVote,
-                    ..
-                }
-            )
-        };
-        self.world().rules().has(Rule::PersistVote) && !past_commands(self.timeline).iter().any(is_switch)
     }
 
     /// What the network does to a message, and what clients send and receive.

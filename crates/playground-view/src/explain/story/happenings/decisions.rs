@@ -352,9 +352,7 @@ impl StepContext<'_> {
         let restored = (first.0..first.0 + count).map(Index).take_while(is_back).count() as u64;
         match self.deleted_entry_names(server, Index(first.0 + restored), count - restored) {
             Some(names) if !shows_only_terms(world) => names,
-            _ if self.is_missing(Rule::TruncateOnlyOnConflict) || self.is_missing(Rule::KeepMatchingSuffix) => {
-                Vec::new()
-            }
+            _ if self.may_miss(Rule::TruncateOnlyOnConflict) || self.may_miss(Rule::KeepMatchingSuffix) => Vec::new(),
             _ => vec![words::conflicting_entries()],
         }
     }

@@ -187,7 +187,7 @@ fn a_refused_request_is_in_the_story() {
 fn switching_a_rule_is_in_the_story() {
     let mut test = StoryTest::new();
     let set = |on| Command::SetRule {
-        rule: raft_core::Rule::LogUpToDate,
+        rule: Rule::LogUpToDate,
         on,
     };
     assert_eq!(
