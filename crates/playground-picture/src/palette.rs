@@ -102,12 +102,10 @@ pub const WIRE: Shade = shade("wire", 0x8b8a84, 0x656b76);
 pub const FAINT: Shade = shade("faint", 0xdfded8, 0x32363e);
 
 /// The background of what an author or a caption points at, like a highlighter pen.
-pub const SPOT: Shade = shade("spot", 0xfcec9a, 0x574b00);
-/// The edge of a highlight. It stands out only in forced-colors mode, which removes backgrounds.
-pub const SPOT_EDGE: Shade = Shade {
-    name: "spot-edge",
-    ..SPOT
-};
+pub const SPOT: Shade = shade("spot", 0xfcec9a, 0x474e5c);
+/// The edge of a highlight. A dark yellow would be olive, so in the dark theme only the edge is yellow. It also stands
+/// out in forced-colors mode, which removes backgrounds.
+pub const SPOT_EDGE: Shade = shade("spot-edge", 0xf5cd2f, 0xffd84d);
 
 /// The colors of term 0, before a server has seen an election.
 pub const NO_TERM: TermColor = term(
