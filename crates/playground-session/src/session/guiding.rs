@@ -115,11 +115,17 @@ impl Session {
     pub(super) fn told(&self) -> Option<Told> {
         if let Some(episode) = self.episode() {
             let has_new_term = self.world().running_nodes().any(|node| node.current_term() > Term(1));
-            let term_note = (episode.has_second_election && has_new_term).then(words::term);
             let finished = self.finished_episode();
+            // The first election that the reader causes brings a new term, and ends with a second blank entry.
+            let election_note = (episode.has_second_election && has_new_term).then(|| match finished {
+                Some(_) => words::no_op(),
+                None => words::term(),
+            });
             Some(Told {
                 conclusion: finished.map(|episode| episode.conclusion.clone()),
-                note: finished.and_then(|episode| episode.closing_note.clone()).or(term_note),
+                note: finished
+                    .and_then(|episode| episode.closing_note.clone())
+                    .or(election_note),
             })
         } else {
             self.has_rewound().then(|| Told {

@@ -1,9 +1,9 @@
 //! "Start here", as its reader sees it.
 
-use playground_session::model::Selection;
 use playground_session::model::cluster::Switch;
 use playground_session::model::first_steps::{INSTRUCTIONS, Instruction, Prompt};
 use playground_session::model::network::{Dial, Preset};
+use playground_session::model::{Scene, Selection};
 use playground_session::session::{Action, Change, Command, NodeId, Player, Rule, Session};
 use playground_text::{Lang, first_steps as words};
 use raft_core::{Index, Payload};
@@ -185,15 +185,21 @@ fn the_openings_write_ends_within_the_first_instruction() {
 }
 
 #[test]
-fn only_the_first_election_introduces_the_term() {
+fn only_the_first_election_introduces_the_term_and_the_no_op() {
     let session = &mut visit(0);
-    let introduces_term = |session: &mut Session| session.scene().told.as_ref().unwrap().note == Some(words::term());
+    let note = |scene: &Scene| scene.told.as_ref().unwrap().note.clone();
     session.update(BUTTON);
-    assert!(!introduces_term(session));
-    watch_after(session, Action::Play);
-    assert!(introduces_term(session));
+    assert_eq!(note(&session.scene()), None);
+    let viewing = watch_after(session, Action::Play);
+    let mut scenes = viewing.lines.iter().flat_map(|line| &line.scenes);
+    assert!(scenes.any(|scene| scene.told.is_some() && note(scene) == Some(words::term())));
+
+    let scene = session.scene();
+    assert_eq!(note(&scene), Some(words::no_op()));
+    let leaders_tail = &scene.activity.tails[scene.leader.unwrap() as usize - 1];
+    assert!(leaders_tail.entries.last().unwrap().is_no_op());
     follow(session, 2);
-    assert!(!introduces_term(session));
+    assert_eq!(note(&session.scene()), None);
 }
 
 #[test]
