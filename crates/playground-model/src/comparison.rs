@@ -2,10 +2,10 @@
 
 use std::cmp::Ordering;
 
-use playground_text::{Text, comparison as words, ring};
+use playground_text::{Text, comparison as words, picture, ring, story};
 use raft_core::Position;
 
-use super::{Layer, Layers, MessageKind, TAIL_ENTRIES, Target};
+use super::{Layer, Layers, MessageKind, Target};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Comparison {
@@ -27,8 +27,12 @@ pub enum Check {
     Lengths { theirs: Position, mine: Position },
     /// The consistency check (§5.3). `mine` is the term of the follower's entry at that index.
     PreviousEntry { theirs: Position, mine: Option<u64> },
+    /// The new entry from which on the follower deletes its own (§5.3). `mine` is the term of its entry at that index.
+    Conflict { theirs: Position, mine: u64 },
+    /// The leader's commit index, and the last index that its request has shown to match (Figure 2).
+    Commit { theirs: u64, checked: u64 },
     /// The voter has given its vote in this term to another server (§5.2).
-    Vote { given_to: u64, term: u64 },
+    Vote { given_to: u64 },
     /// The message's term is outdated (§5.1).
     Terms { theirs: u64, mine: u64 },
 }
@@ -37,47 +41,63 @@ pub enum Check {
 pub enum Verdict {
     Passes,
     Fails,
-    /// The check should have failed, but its rule is off.
+    /// The server does what the check would have kept it from, because its rule is off.
     IsIgnored,
 }
 
+/// One of the two things that are compared. Each text has a long and a short wording.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Side {
+    /// Whose it is.
+    pub heading: [Text; 2],
+    pub value: [Text; 2],
+    /// The term whose color it has.
+    pub term: Option<u64>,
+}
+
 impl Comparison {
-    /// The entry that the message names.
-    pub fn carried(&self) -> Option<Position> {
-        match self.check {
-            Check::LastTerms { theirs, .. } | Check::Lengths { theirs, .. } | Check::PreviousEntry { theirs, .. } => {
-                Some(theirs)
-            }
-            Check::Vote { .. } | Check::Terms { .. } => None,
-        }
+    /// The index of the entry that the message names, in its sender's log.
+    fn named_index(&self) -> Option<u64> {
+        let index = match self.check {
+            Check::LastTerms { theirs, .. }
+            | Check::Lengths { theirs, .. }
+            | Check::PreviousEntry { theirs, .. }
+            | Check::Conflict { theirs, .. } => theirs.index.0,
+            Check::Commit { theirs, .. } => theirs,
+            Check::Vote { .. } | Check::Terms { .. } => 0,
+        };
+        (index > 0).then_some(index)
     }
 
-    /// The index in the receiver's log that the carried entry is held against.
+    /// The index in the receiver's log that the named entry is held against.
     pub fn slot(&self) -> Option<u64> {
         match self.check {
             Check::LastTerms { mine, .. } | Check::Lengths { mine, .. } => {
                 Some(mine.index.0).filter(|&index| index > 0)
             }
-            Check::PreviousEntry { theirs, .. } => Some(theirs.index.0),
-            Check::Vote { .. } | Check::Terms { .. } => None,
+            _ => self.named_index(),
         }
     }
 
-    /// The sender's and the receiver's entries that are compared, and the last few that the message brings.
-    pub fn entries(&self) -> impl Iterator<Item = Target> + use<> {
-        let entry = |server, index| Target::Entry { server, index };
-        let theirs = self.carried().map(|named| entry(self.sender, named.index.0));
-        let brought = match (self.kind, self.check) {
-            (MessageKind::Entries(count), Check::PreviousEntry { theirs, .. }) => {
-                let last = theirs.index.0 + count;
-                last + 1 - count.min(TAIL_ENTRIES)..last + 1
-            }
-            _ => 0..0,
+    /// The index of the entry that is compared in a server's log, if it is the sender or the receiver.
+    pub fn index_in(&self, server: u64) -> Option<u64> {
+        if server == self.receiver {
+            self.slot()
+        } else {
+            self.named_index().filter(|_| server == self.sender)
+        }
+    }
+
+    /// The receiver, and the two entries that are compared. The receiver's may be missing, which is then the point.
+    pub fn targets(&self) -> impl Iterator<Item = Target> + use<> {
+        let entry = |server| {
+            Some(Target::Entry {
+                server,
+                index: self.index_in(server)?,
+            })
         };
-        theirs
-            .into_iter()
-            .chain(brought.map(Target::Index))
-            .chain(self.slot().map(|index| entry(self.receiver, index)))
+        let entries = [self.receiver, self.sender].map(entry).into_iter().flatten();
+        std::iter::once(Target::Server(self.receiver)).chain(entries)
     }
 
     /// Whether these layers show both the message and what it is compared with.
@@ -85,71 +105,132 @@ impl Comparison {
         let shows_operands = match self.check {
             Check::Vote { .. } => layers.has(Layer::Votes),
             Check::Terms { .. } => layers.has(Layer::Terms),
+            Check::Commit { .. } => layers.has(Layer::Logs) && layers.has(Layer::Commits),
             _ => layers.has(Layer::Logs) && layers.has(Layer::Terms),
         };
         let shows_message = layers.has(self.kind.layer()) || layers.has(Layer::Verdicts);
         shows_operands && shows_message && !layers.has(Layer::NoComparisons)
     }
 
-    /// The two sides, as in "term 1 < term 2": a long wording and a short one.
-    pub fn formula(&self) -> [Text; 2] {
-        let terms = |theirs, sign, mine| {
-            [
-                words::terms(theirs, sign, mine),
-                words::terms_in_short(theirs, sign, mine),
-            ]
-        };
+    /// The message's side and the receiver's.
+    pub fn sides(&self) -> [Side; 2] {
+        let Comparison { sender, receiver, .. } = *self;
         match self.check {
-            Check::LastTerms { theirs, mine } => terms(theirs.term.0, sign(theirs.term.cmp(&mine.term)), mine.term.0),
-            Check::Lengths { theirs, mine } => {
-                let (theirs, mine) = (theirs.index.0, mine.index.0);
-                let sign = sign(theirs.cmp(&mine));
-                [
-                    words::lengths(theirs, sign, mine),
-                    words::lengths_in_short(theirs, sign, mine),
-                ]
+            Check::LastTerms { theirs, mine } => [(sender, theirs), (receiver, mine)]
+                .map(|(owner, last)| Side::of_term(owner, words::last_entry_of(owner), last.term.0)),
+            Check::Lengths { theirs, mine } => [(sender, theirs), (receiver, mine)]
+                .map(|(owner, last)| Side::of(owner, words::log_of(owner), words::entries(last.index.0))),
+            Check::PreviousEntry { theirs, mine } => self.entry_sides(theirs, mine),
+            Check::Conflict { theirs, mine } => self.entry_sides(theirs, Some(mine)),
+            Check::Commit { theirs, checked } => [
+                Side::of(sender, words::committed_by(sender), words::up_to(theirs)),
+                Side::of(receiver, words::checked_by(receiver), words::up_to(checked)),
+            ],
+            // A name alone would not say what these are.
+            Check::Vote { given_to } => {
+                [(words::candidate(), sender), (words::vote_of(receiver), given_to)].map(|(heading, server)| Side {
+                    heading: [heading.clone(), heading.clone()],
+                    ..Side::of(server, heading, story::server(server))
+                })
             }
-            Check::PreviousEntry {
-                theirs,
-                mine: Some(mine),
-            } => terms(theirs.term.0, if theirs.term.0 == mine { "=" } else { "≠" }, mine),
-            Check::PreviousEntry { theirs, mine: None } => {
-                [words::no_entry(theirs.index.0), words::no_entry_in_short()]
-            }
-            Check::Vote { given_to, .. } if given_to == self.receiver => {
-                [words::voted_for_itself(), words::has_voted()]
-            }
-            Check::Vote { given_to, .. } => [ring::voted_for(given_to), words::has_voted()],
-            Check::Terms { theirs, mine } => terms(theirs, "<", mine),
+            Check::Terms { theirs, mine } => [(sender, theirs), (receiver, mine)]
+                .map(|(owner, term)| Side::of_term(owner, words::term_of(owner), term)),
         }
     }
 
-    /// What the formula means for the message, in a word or two.
-    pub fn conclusion(&self) -> Text {
-        match (self.check, self.verdict) {
-            (Check::Lengths { theirs, mine }, Verdict::IsIgnored) if theirs.index >= mine.index => {
-                words::terms_ignored()
+    fn entry_sides(&self, theirs: Position, mine: Option<u64>) -> [Side; 2] {
+        [(self.sender, Some(theirs.term.0)), (self.receiver, mine)].map(|(owner, term)| {
+            let heading = words::entry_of(owner, theirs.index.0);
+            match term {
+                Some(term) => Side::of_term(owner, heading, term),
+                None => Side::of(owner, heading, words::none()),
             }
-            (_, Verdict::IsIgnored) => words::ignored(),
+        })
+    }
+
+    /// The sign between the two sides.
+    pub fn sign(&self) -> &'static str {
+        let ordering = match self.check {
+            Check::LastTerms { theirs, mine } => theirs.term.cmp(&mine.term),
+            Check::Lengths { theirs, mine } => theirs.index.cmp(&mine.index),
+            Check::Commit { theirs, checked: mine } | Check::Terms { theirs, mine } => theirs.cmp(&mine),
+            Check::PreviousEntry {
+                theirs,
+                mine: Some(mine),
+            }
+            | Check::Conflict { theirs, mine }
+                if theirs.term.0 == mine =>
+            {
+                Ordering::Equal
+            }
+            Check::PreviousEntry { .. } | Check::Conflict { .. } | Check::Vote { .. } => return "≠",
+        };
+        match ordering {
+            Ordering::Less => "<",
+            Ordering::Equal => "=",
+            Ordering::Greater => ">",
+        }
+    }
+
+    /// The finding and the outcome, as in "older: no vote".
+    pub fn result(&self) -> Text {
+        words::result(self.finding(), self.outcome())
+    }
+
+    /// What the two sides mean for the message.
+    pub fn finding(&self) -> Text {
+        match (self.check, self.verdict) {
             (Check::LastTerms { theirs, mine }, _) if theirs < mine => words::older(),
             (Check::LastTerms { .. }, _) => words::newer(),
             (Check::Lengths { theirs, mine }, _) => match theirs.index.cmp(&mine.index) {
                 Ordering::Less => words::shorter(),
                 Ordering::Equal => words::equal(),
+                Ordering::Greater if theirs < mine => words::longer_but_older(),
                 Ordering::Greater => words::longer(),
             },
+            (Check::PreviousEntry { mine: None, .. }, _) => words::missing(),
             (Check::PreviousEntry { .. }, Verdict::Passes) => words::matches(),
             (Check::PreviousEntry { .. }, _) => words::no_match(),
-            (Check::Vote { term, .. }, _) => words::in_term(term),
+            (Check::Conflict { .. }, Verdict::IsIgnored) => words::no_conflict(),
+            (Check::Conflict { .. }, _) => words::conflict(),
+            (Check::Commit { .. }, _) => words::unchecked(),
+            (Check::Vote { .. }, _) => words::has_voted(),
             (Check::Terms { .. }, _) => words::outdated(),
+        }
+    }
+
+    /// What the receiver does.
+    pub fn outcome(&self) -> Text {
+        let is_about_vote = self.kind.layer() == Layer::Elections;
+        match (self.check, self.verdict) {
+            (Check::Conflict { .. }, Verdict::IsIgnored) => words::deletes_anyway(),
+            (Check::Conflict { .. }, _) => words::replaced(),
+            (Check::Commit { .. }, _) => words::commits_anyway(),
+            (_, Verdict::Passes) if self.kind == MessageKind::PreVoteRequest => words::would_vote(),
+            (_, Verdict::Passes) if is_about_vote => words::votes(),
+            (_, Verdict::Fails) if is_about_vote => words::no_vote(),
+            (_, Verdict::IsIgnored) if is_about_vote => words::votes_anyway(),
+            (_, Verdict::Passes) => words::accepted(),
+            (_, Verdict::Fails) => words::rejected(),
+            (_, Verdict::IsIgnored) => words::accepted_anyway(),
         }
     }
 }
 
-fn sign(ordering: Ordering) -> &'static str {
-    match ordering {
-        Ordering::Less => "<",
-        Ordering::Equal => "=",
-        Ordering::Greater => ">",
+impl Side {
+    fn of(owner: u64, heading: Text, value: Text) -> Side {
+        Side {
+            heading: [heading, story::server(owner)],
+            value: [value.clone(), value],
+            term: None,
+        }
+    }
+
+    fn of_term(owner: u64, heading: Text, term: u64) -> Side {
+        Side {
+            heading: [heading, story::server(owner)],
+            value: [ring::term(term), picture::term_in_short(term)],
+            term: Some(term),
+        }
     }
 }

@@ -65,7 +65,7 @@ pub use activity::{Activity, Copies, Effect, EffectKind, EntryState, EntryView, 
 pub use answer::AnswerView;
 pub use cast::{Cast, Symbol};
 pub use client::{ClientView, Flaw, PendingCall};
-pub use comparison::{Check, Comparison, Verdict};
+pub use comparison::{Check, Comparison, Side, Verdict};
 pub use highlight::{Highlight, Target};
 pub use label::NO_OP_LABEL;
 pub use lane::{Lane, Mark, MarkKind, Stretch};

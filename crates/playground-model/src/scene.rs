@@ -251,14 +251,43 @@ impl Scene {
 
     /// What the subtitle or the current caption points at. In the tour, the servers depend on what the user has done.
     pub fn pointed_at(&self) -> Vec<Target> {
+        if let Some((comparison, _)) = self.staging.comparison {
+            return comparison.targets().collect();
+        }
         if let Some(focus) = self.focus() {
-            return focus.targets.targets().collect();
+            return self.highlighted_by(focus);
         }
         let Some((open, stop)) = self.example.as_ref().zip(self.current_stop()) else {
             return Vec::new();
         };
         let mut targets = actors_pointed_at(open, stop);
         targets.extend(stop.entries.iter().copied().map(Target::Index));
+        targets
+    }
+
+    /// A line has one focus. It highlights no empty cell, and of most of the cluster only the protagonist.
+    fn highlighted_by(&self, focus: &Focus) -> Vec<Target> {
+        let named = self
+            .servers
+            .iter()
+            .filter(|server| focus.targets.has(Target::Server(server.id)));
+        let names_most = 2 * named.count() > self.servers.len();
+        let copy = |row: &LogRow, index| {
+            let server = row.server;
+            (index <= row.last_index()).then_some(Target::Entry { server, index })
+        };
+        let mut targets = Vec::new();
+        for target in focus.targets.targets() {
+            let mut rows = self.logs.iter();
+            match target {
+                Target::Server(server) if names_most && focus.protagonist != Some(server) => {}
+                Target::Server(_) | Target::Client(_) => targets.push(target),
+                Target::Index(index) => targets.extend(rows.filter_map(|row| copy(row, index))),
+                Target::Entry { server, index } => {
+                    targets.extend(rows.find(|row| row.server == server).and_then(|row| copy(row, index)));
+                }
+            }
+        }
         targets
     }
 

@@ -4,7 +4,9 @@
 use playground_text::{Text, logs, ring};
 
 use super::label::NO_OP_LABEL;
-use super::{DiskState, LinkView, LogEntry, LogRow, Membership, MessageKind, Role, Scene, ServerView, VoteState};
+use super::{
+    DiskState, Layer, LinkView, LogEntry, LogRow, Membership, MessageKind, Role, Scene, ServerView, VoteState,
+};
 
 /// How many entries at the end of each log count as visible.
 const VISIBLE_ENTRIES: usize = 12;
@@ -54,7 +56,10 @@ pub enum Sign {
     /// An entry on a crashed server's disk.
     Kept,
     CommitIndex,
-    NoOp,
+    /// A quiet one shows only its term.
+    NoOp {
+        is_quiet: bool,
+    },
     MatchIndex,
     NextIndex,
     /// An entry that differs from the leader's at the same index.
@@ -96,7 +101,7 @@ impl Sign {
             Sign::Uncommitted => ring::legend_uncommitted(),
             Sign::NotDurable => ring::legend_not_durable(),
             Sign::CommitIndex => ring::legend_commit(),
-            Sign::NoOp => ring::legend_no_op(),
+            Sign::NoOp { .. } => ring::legend_no_op(),
             Sign::MatchIndex => ring::legend_match(),
             Sign::NextIndex => ring::legend_next(),
             Sign::Differs => ring::legend_differs(),
@@ -203,7 +208,11 @@ impl Scene {
 
     /// The signs in the visible part of the logs.
     pub fn log_signs(&self) -> Vec<Sign> {
-        deduplicated(self.logs.iter().flat_map(signs_in_log))
+        deduplicated(
+            self.logs
+                .iter()
+                .flat_map(|row| signs_in_log(row, self.default_layers().has(Layer::QuietNoOps))),
+        )
     }
 }
 
@@ -236,8 +245,8 @@ fn condition_signs(server: &ServerView) -> impl Iterator<Item = Sign> {
     ])
 }
 
-/// The signs on and below one log's visible entries.
-fn signs_in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
+/// The signs on and below one log's visible entries. `is_quiet` says how its no-ops look.
+fn signs_in_log(row: &LogRow, is_quiet: bool) -> impl Iterator<Item = Sign> {
     let first = row.last_index() + 1 - row.entries.len().min(VISIBLE_ENTRIES) as u64;
     let entries: Vec<_> = row.entries.latest(VISIBLE_ENTRIES).collect();
     let indexes = first..first + entries.len() as u64;
@@ -254,7 +263,7 @@ fn signs_in_log(row: &LogRow) -> impl Iterator<Item = Sign> {
         (Sign::Kept, row.crashed && !entries.is_empty()),
         (Sign::NotDurable, any_entry(|entry| !entry.durable)),
         (Sign::CommitIndex, indexes.contains(&row.commit_index)),
-        (Sign::NoOp, any_entry(|entry| &*entry.label == NO_OP_LABEL)),
+        (Sign::NoOp { is_quiet }, any_entry(|entry| &*entry.label == NO_OP_LABEL)),
         (Sign::MatchIndex, shows_match_index),
         (Sign::NextIndex, lag.is_some()),
         (Sign::Differs, indexes.clone().any(|index| row.differs(index))),

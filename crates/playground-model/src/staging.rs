@@ -15,8 +15,7 @@ pub struct Staging {
     pub timers: Vec<(u64, Share)>,
     /// An operator's request, with the server that it goes to and how far it has come.
     pub request: Option<(Text, u64, Share)>,
-    /// At most one of them is shown at each receiver.
-    pub comparisons: Vec<(Comparison, Phase)>,
+    pub comparison: Option<(Comparison, Phase)>,
     /// The cluster times at which the film rests, in order.
     pub rests_us: Rc<[u64]>,
 }
@@ -24,14 +23,12 @@ pub struct Staging {
 /// How far a comparison has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// The message is on its way, if it has left yet.
-    Carried,
     /// The reader has clicked the message, so the result is shown while it is still on its way.
     Previewed,
-    /// The message has arrived. The entry that it names has come this far toward the receiver's log.
+    /// The message has arrived, and the picture waits. The close-up has faded in this far.
     Held(Share),
-    /// The receiver has acted. The entries that it has replaced have come this far out of its log.
-    Decided(Share),
+    /// The receiver has acted.
+    Decided,
 }
 
 /// A number from 0 to 1 that can be compared exactly.
@@ -52,46 +49,27 @@ impl Share {
 
 impl Staging {
     pub fn is_moving(&self) -> bool {
-        self.request.is_some()
-            || !self.messages.is_empty()
-            || !self.timers.is_empty()
-            || self.shown_comparisons().next().is_some()
+        self.request.is_some() || !self.messages.is_empty() || !self.timers.is_empty() || self.comparison.is_some()
     }
 
-    /// What remains for a reader who prefers reduced motion: the comparisons and the request, with everything in its
+    /// What remains for a reader who prefers reduced motion: the comparison and the request, with everything in its
     /// place.
     #[must_use]
     pub fn without_motion(self) -> Staging {
         let settled = |(comparison, phase)| match phase {
             Phase::Held(_) => (comparison, Phase::Held(Share::WHOLE)),
-            Phase::Decided(_) => (comparison, Phase::Decided(Share::WHOLE)),
-            Phase::Carried | Phase::Previewed => (comparison, phase),
+            Phase::Decided | Phase::Previewed => (comparison, phase),
         };
         Staging {
-            comparisons: self.comparisons.into_iter().map(settled).collect(),
+            comparison: self.comparison.map(settled),
             request: self.request.map(|(text, server, _)| (text, server, Share::WHOLE)),
             ..Staging::default()
         }
     }
 
-    /// The comparisons that are drawn at their receivers.
-    pub fn shown_comparisons(&self) -> impl Iterator<Item = (Comparison, Phase)> {
-        let all = self.comparisons.iter().copied();
-        all.filter(|&(_, phase)| phase != Phase::Carried)
-    }
-
-    pub fn comparison_at(&self, server: u64) -> Option<(Comparison, Phase)> {
-        self.shown_comparisons()
-            .find(|(comparison, _)| comparison.receiver == server)
-    }
-
-    /// The comparison that a message is heading for, while it still has the entry that it names.
-    pub fn carried_by(&self, message: u64) -> Option<Comparison> {
-        let (comparison, phase) = self
-            .comparisons
-            .iter()
-            .find(|(comparison, _)| comparison.message == message)?;
-        matches!(phase, Phase::Carried | Phase::Previewed).then_some(*comparison)
+    /// The comparison, until its receiver acts. Its result would then cover the reply, or the changed entries.
+    pub fn close_up(&self) -> Option<(Comparison, Phase)> {
+        self.comparison.filter(|&(_, phase)| phase != Phase::Decided)
     }
 
     /// The factor for the time that a server's timer has left.

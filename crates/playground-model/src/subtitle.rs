@@ -49,10 +49,14 @@ impl Lines {
 /// What a line is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Focus {
+    /// What the line names, and the entries that it is about.
     pub targets: Highlight,
+    /// The one server that acts or decides, if there is one.
+    pub protagonist: Option<u64>,
     /// The IDs of the messages that belong to the line. `None` if all of them may.
     pub messages: Option<Rc<[u64]>>,
-    /// The entries and servers that stay legible without being highlighted. `None` if no log, tally or note recedes.
+    /// The servers and clients that don't recede, although the line does not name them. `None` if no tally, note or
+    /// client recedes.
     pub context: Option<Highlight>,
 }
 
@@ -61,9 +65,9 @@ impl Focus {
     #[must_use]
     pub fn on_paper(&self) -> Focus {
         Focus {
-            targets: self.targets.clone(),
             messages: None,
             context: None,
+            ..self.clone()
         }
     }
 

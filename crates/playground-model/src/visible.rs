@@ -32,7 +32,7 @@ impl Layers {
         let is_unchanged = layers.has(Layers::DEFAULT)
             && !layers.has(Layer::Values)
             && scene.notes().is_empty()
-            && scene.staging.comparisons.is_empty()
+            && scene.staging.comparison.is_none()
             && !scene.hides_no_ops()
             && !scene.withholds_verdicts();
         if is_unchanged {
@@ -53,10 +53,11 @@ impl Layers {
         let is_clicked = matches!(scene.selection, Selection::Message(_));
         let is_spoiler = scene.awaits_guess() || (is_clicked && scene.withholds_verdicts());
         staging
-            .comparisons
-            .retain(|(comparison, _)| comparison.is_visible(layers) && !is_spoiler);
+            .comparison
+            .take_if(|(comparison, _)| is_spoiler || !comparison.is_visible(layers));
+        let shown_comparison = staging.close_up().map(|(comparison, _)| comparison);
         let visible_server = |server: &ServerView| ServerView {
-            comparison: staging.comparison_at(server.id).map(|(comparison, _)| comparison),
+            comparison: shown_comparison.filter(|comparison| comparison.receiver == server.id),
             ..layers.visible_server(server, scene)
         };
         let servers = scene.servers.iter().map(visible_server).collect();

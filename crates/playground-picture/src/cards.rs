@@ -35,10 +35,6 @@ impl Picture {
     /// The words on a card that rarely change: a long name, the role, the vote and the author's note. A vote that is
     /// not on disk is underlined.
     pub fn title(&self, server: &ServerView) -> Vec<Shape> {
-        // A comparison takes the rows of the title and the note.
-        if server.comparison.is_some() {
-            return Vec::from_iter(self.name_label(server).map(Shape::Label));
-        }
         let title = self.title_label(server);
         let shows_unsaved_vote = server.vote_is_volatile && self.layers.shown_vote(server).is_some();
         let underline = match &title {
@@ -65,7 +61,7 @@ impl Picture {
 
     /// Draws each server's tally and, unless the author's note has taken the row, a note on what the server is doing.
     pub(super) fn draw_cards(&self, scene: &Scene, subject: &Subject, clock: Clock, marks: &mut Vec<Mark>) {
-        for server in scene.servers.iter().filter(|server| server.comparison.is_none()) {
+        for server in scene.servers.iter() {
             let Some(card) = self.ring.seat(server.id).card else {
                 continue;
             };

@@ -10,9 +10,10 @@ use playground_text::picture as words;
 
 use super::glyph::Glyph;
 use super::shape::{Dash, Pen};
+use super::subject::Subject;
 use super::{Mark, Picture};
 use crate::layout::{Point, Rect};
-use crate::palette::{BAD, GOOD, INK, MUTED, PANEL, Shade};
+use crate::palette::{BAD, EDGE, GOOD, INK, MUTED, PANEL, Shade};
 
 /// The space beside a box's text, on both sides together.
 const PADDING: f64 = 6.0;
@@ -58,7 +59,7 @@ const ANSWER_FORMS: [AnswerForm; 5] = [
 ];
 
 impl Picture {
-    pub(super) fn draw_clients(&self, scene: &Scene, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_clients(&self, scene: &Scene, subject: &Subject, marks: &mut Vec<Mark>) {
         // A line about a client's first request appears before the cluster knows of the client.
         let present = &scene.activity.clients;
         let pointed = self.pointed_at(scene);
@@ -73,17 +74,23 @@ impl Picture {
         let announced: Vec<ClientView> = announced.collect();
         for client in present.iter().chain(&announced) {
             if let Some(place) = self.ring.client(client.id) {
-                self.draw_client(client, scene.situation.write_missed_by(client.id), place, marks);
+                let mut own = Vec::new();
+                self.draw_client(client, scene.situation.write_missed_by(client.id), place, &mut own);
+                let opacity = subject.client_opacity(client);
+                marks.extend(own.into_iter().map(|mark| mark.faded(opacity)));
             }
         }
     }
 
     /// Draws a box with the client's name and, if there is room, its status. The box of one of the user's own clients
-    /// is dashed while it waits for an answer.
+    /// is dashed while it waits for an answer. Otherwise its outline is a tray's.
     fn draw_client(&self, client: &ClientView, missed_write: Option<&str>, place: Rect, marks: &mut Vec<Mark>) {
         let is_waiting = client.call.is_some() && client.is_own;
-        let dash = if is_waiting { Dash::Dashed } else { Dash::Solid };
-        let pen = Pen::new(if client.is_own { INK } else { MUTED }, OUTLINE_WIDTH).with(dash);
+        let pen = if is_waiting {
+            Pen::new(INK, OUTLINE_WIDTH).with(Dash::Dashed)
+        } else {
+            Pen::new(EDGE, 1.0)
+        };
         marks.push(Mark::plate(place, CORNER_RADIUS, Some(PANEL), Some(pen)));
 
         let font = self.ring.metrics().note;

@@ -23,8 +23,6 @@ pub(super) const DOTS_WIDTH: f64 = 7.0;
 const BLOCK_SIZE: [f64; 2] = [10.0, 21.0];
 /// A write takes at most this share of a tray, so that two always fit.
 const COLUMN_SHARE_MAX: f64 = 0.45;
-/// The entries at this many of the last indexes decide whether all entries are labeled with their terms.
-const RECENT_INDEXES: usize = 5;
 
 /// The indexes that the trays show.
 #[derive(Clone, Debug, Default)]
@@ -36,9 +34,6 @@ pub(super) struct Columns {
     /// `None` for an index that is left out, or has only hidden no-ops.
     spans: Vec<Option<ColumnSpan>>,
     hides_no_ops: bool,
-    /// Whether entries are labeled with their terms. While all entries are from the newest term, the color is enough.
-    names_terms: bool,
-    newest_term: Option<u64>,
     /// Whether entries are narrow blocks without words. Under a heavy workload, a small tray would otherwise hold only
     /// entries that no follower has yet.
     are_blocks: bool,
@@ -97,7 +92,7 @@ impl Picture {
     /// Chooses as many of the last indexes as fit. Each column is as wide as its widest entry on any server.
     pub(super) fn choose_columns(&self, scene: &Scene) -> Columns {
         let mut last = scene.activity.last_index();
-        let style = self.column_style(scene, last);
+        let style = self.column_style(scene);
         let mut widths = self.fitting_column_widths(scene, last, &style, 0.0);
         // If the entries that a caption points at are all out of sight, the trays end with them instead.
         let pointed = scene.current_stop().and_then(|stop| stop.entries.iter().copied().max());
@@ -177,15 +172,8 @@ impl Picture {
     }
 
     /// Decides how entries look, which their widths depend on. The result has no columns yet.
-    fn column_style(&self, scene: &Scene, last: u64) -> Columns {
-        let newest_term = scene.servers.iter().map(|server| server.term).max();
-        let names_terms = indexes_back_from(last)
-            .take(RECENT_INDEXES)
-            .flat_map(|index| entries_at(scene, index))
-            .any(|entry| Some(entry.term) != newest_term);
+    fn column_style(&self, scene: &Scene) -> Columns {
         Columns {
-            names_terms,
-            newest_term,
             hides_no_ops: scene.hides_no_ops(),
             are_blocks: self.ring.detail < Detail::Full && has_heavy_workload(scene),
             ..Columns::default()
@@ -250,7 +238,7 @@ impl Picture {
 
     /// An entry in the style of the columns.
     fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
-        let names_term = columns.names_terms || Some(entry.term) != columns.newest_term;
+        let shows_term = true;
         let entry = if columns.hides_no_ops {
             &entry.without_no_op_label()
         } else {
@@ -260,12 +248,12 @@ impl Picture {
             // The smallest chip has no words to lay out.
             Chip {
                 size: BLOCK_SIZE.map(tenths),
-                ..self.chip(entry, Detail::Mini, names_term, width_max)
+                ..self.chip(entry, Detail::Mini, shows_term, width_max)
             }
         } else if detail == Detail::Mini && self.ring.has_entry_labels() && !columns.are_blocks {
             self.one_line_chip(entry, width_max)
         } else {
-            self.chip(entry, detail, names_term, width_max)
+            self.chip(entry, detail, shows_term, width_max)
         }
     }
 

@@ -58,15 +58,11 @@ impl Picture {
         for (effect, progress) in self.visible_effects(scene, clock) {
             let mut drawn = Vec::new();
             let tray = trays.iter().find(|tray| tray.server == effect.server);
-            let comparison = scene.staging.comparison_at(effect.server);
-            let is_compared = comparison.is_some_and(|(comparison, _)| comparison.slot().is_some());
             match (&effect.kind, tray) {
                 // Leave the frame out while anything is highlighted, so that the two don't compete.
                 (&EffectKind::Committed { index }, Some(tray)) if self.pointed_at(scene).targets().next().is_none() => {
                     drawn.extend(entry_frame(tray, index, GOOD));
                 }
-                // A comparison draws the entries that it has led to replace.
-                (EffectKind::Overwritten { .. }, _) if is_compared => {}
                 (EffectKind::Overwritten { .. }, _) if !subject.is_about(effect.server) => {}
                 // A trace does not say what the old entries were, so frame their slots instead.
                 (EffectKind::Overwritten { first, count, old }, Some(tray)) if old.is_empty() => {
@@ -112,7 +108,7 @@ impl Picture {
     }
 
     /// An entry in a red frame, struck out.
-    pub(super) fn overwritten_entry(&self, place: Rect, entry: &EntryView, tray: &Tray) -> [Mark; 2] {
+    fn overwritten_entry(&self, place: Rect, entry: &EntryView, tray: &Tray) -> [Mark; 2] {
         let mut chip = self.quieted(self.slot_chip(place, entry, &tray.columns), entry);
         chip.is_struck_out = true;
         [
@@ -122,7 +118,7 @@ impl Picture {
     }
 
     /// Lines the entries that an effect has overwritten up where they were in the tray, as far as they fit.
-    pub(super) fn former_slots<'a>(&self, effect: &'a Effect, tray: &Tray) -> Vec<(Rect, &'a EntryView)> {
+    fn former_slots<'a>(&self, effect: &'a Effect, tray: &Tray) -> Vec<(Rect, &'a EntryView)> {
         let EffectKind::Overwritten { first, count, old } = &effect.kind else {
             return Vec::new();
         };

@@ -4,11 +4,11 @@
 //! An entry is drawn as a [`Chip`]: a rounded box with up to two lines of text. Its color shows its term, and its fill
 //! and outline show its state, such as committed or not on disk (see [`entry_box`]).
 //!
-//! The text depends on how much [`Detail`] there is room for. At `Full`, a write reads "x=1" above "term 2". `Compact`
-//! and `Small` shorten the term to "T2", and `Mini` has one line at most.
+//! The text depends on how much [`Detail`] there is room for. A write reads "x=1" above its term, "T2".
+//! `Mini` has one line at most.
 
 use playground_model::{EntryState, EntryView, Layer, MemberChange, NO_OP_LABEL};
-use playground_text::{Lang, controls, picture as words, ring};
+use playground_text::{Lang, controls, picture as words};
 use unicode_segmentation::UnicodeSegmentation;
 
 use super::Picture;
@@ -81,9 +81,7 @@ impl Picture {
             && self.layers.has(Layer::QuietNoOps)
         {
             let font = Font::regular(font.size());
-            let long = (self.ring.detail == Detail::Full).then(|| ring::term(entry.term));
-            let wordings = long.into_iter().chain([words::term_in_short(entry.term)]);
-            let term = font.fitting(wordings.map(|wording| self.localize(&wording)), chip.width() - PADDING);
+            let term = self.localize(&words::term_in_short(entry.term));
             chip.lines = Vec::from_iter(self.layers.has(Layer::Terms).then_some((term, font)));
         }
         chip
@@ -105,11 +103,13 @@ impl Picture {
         }
 
         if entry.label.is_empty() {
-            return if has_term {
-                self.term_only_lines(entry.term, detail, small)
+            // The paper's figures, and the log table with them, have bare numbers.
+            let term = if self.shows_only_terms {
+                entry.term.to_string()
             } else {
-                Vec::new()
+                self.localize(&words::term_in_short(entry.term))
             };
+            return Vec::from_iter(has_term.then_some((term, metrics.entry)));
         }
 
         let mut lines = match &*entry.label {
@@ -121,21 +121,10 @@ impl Picture {
         if entry.is_copy {
             lines.push((self.localize(&words::retried()), Font::regular(small.size() - 1.0)));
         } else if shows_term && has_term {
-            let term = match detail {
-                Detail::Full => ring::term(entry.term),
-                _ => words::term_in_short(entry.term),
-            };
+            let term = words::term_in_short(entry.term);
             lines.push((self.localize(&term), Font::regular(small.size() - 1.0)));
         }
         lines
-    }
-
-    fn term_only_lines(&self, term: u64, detail: Detail, small: Font) -> Vec<(String, Font)> {
-        let font = detail.metrics().entry;
-        match detail {
-            Detail::Full => vec![(self.localize(&words::term_word()), small), (term.to_string(), font)],
-            _ => vec![(self.localize(&words::term_in_short(term)), font)],
-        }
     }
 
     /// The chip for a message that carries `count` entries, of which `entry` is the first. Only its color shows the
@@ -241,14 +230,12 @@ impl Chip {
         }
     }
 
-    /// A no-op with no particular term or state.
-    pub(super) fn no_op(font: Font, lang: Lang) -> Chip {
-        let text = controls::no_op().text(lang);
-        let blank = Chip::blank(EntryState::Unknown, font.width(&text) + PADDING, font.size() + 4.0);
-        Chip {
-            lines: vec![(text, font)],
-            ..blank
-        }
+    /// A no-op from the first term. A quiet one has no label.
+    pub(super) fn no_op(is_quiet: bool, lang: Lang) -> Chip {
+        let label = (!is_quiet).then(controls::no_op);
+        let texts = label.into_iter().chain([words::term_in_short(1)]);
+        let lines = texts.map(|text| (text.text(lang), Font::regular(11.0))).collect();
+        Chip::around(lines, EntryState::Unknown, Detail::Small)
     }
 
     pub(super) fn size(&self) -> (f64, f64) {

@@ -9,9 +9,9 @@
 use playground_model::MessageView;
 
 use super::Mark;
-use super::glyph::Glyph;
+use super::glyph::{Glyph, Pill};
 use super::shape::{self, Dash, Pen};
-use crate::layout::{Curve, CurveRange, Point, Rect, Route, share};
+use crate::layout::{Curve, CurveRange, Font, Point, Rect, Route, share};
 use crate::palette::{LINK, MUTED, Shade};
 
 /// The length of an arrowhead.
@@ -23,6 +23,7 @@ const STACK_CLEARANCE: f64 = 3.0;
 /// The space around an icon, which has no outline.
 const ICON_CLEARANCE: f64 = 1.5;
 const ROUTINE_ARROWHEAD_LENGTH: f64 = 5.0;
+const COUNT_FONT: Font = Font::bold(11.0);
 const ROUTINE_OPACITY: f64 = 0.65;
 const TRAIL_OPACITY: f64 = 0.8;
 const TRAIL_WIDTH: f64 = 1.3;
@@ -43,6 +44,8 @@ pub struct Flight<'a> {
     pub(super) color: Shade,
     /// The curve parameter at which a paused picture or a film has placed the message.
     pub(super) paused_t: Option<f64>,
+    /// How many more messages travel with this one, and are not drawn.
+    pub(super) companions: u64,
 }
 
 impl Flight<'_> {
@@ -98,9 +101,33 @@ impl Flight<'_> {
             .collect()
     }
 
-    /// Whether it is drawn faintly and without a trail. A heartbeat that carries an outline is not.
+    pub(super) fn has_text(&self) -> bool {
+        self.glyph.has_text() || self.companions > 0
+    }
+
+    /// The box of the message, with its count.
+    pub(super) fn bounds(&self, now_us: u64) -> Rect {
+        let own = self.glyph.bounds(self.at(now_us));
+        match self.count_badge(now_us).as_ref().and_then(Mark::bounds) {
+            Some(badge) => Rect::new(own.left, badge.top, badge.right() - own.left, own.bottom() - badge.top),
+            None => own,
+        }
+    }
+
+    /// Whether the message touches an area anywhere on its way.
+    pub(super) fn passes_through(&self, area: Rect) -> bool {
+        const SAMPLES: u32 = 16;
+        let place = |nth| {
+            self.route
+                .curve
+                .at(self.route.parameter(f64::from(nth) / f64::from(SAMPLES)))
+        };
+        (0..=SAMPLES).any(|nth| self.glyph.bounds(place(nth)).overlaps(area))
+    }
+
+    /// Whether it is drawn faintly and without a trail.
     pub(super) fn is_routine(&self) -> bool {
-        self.message.is_routine() && !matches!(self.glyph, Glyph::Pair(_))
+        self.message.is_routine()
     }
 
     /// The curve parameter at which the message is drawn.
@@ -148,8 +175,8 @@ impl Flight<'_> {
         faint.chain([shaft])
     }
 
-    /// The message and its arrowhead.
-    pub(super) fn marks(&self, now_us: u64) -> [Mark; 2] {
+    /// The message, its arrowhead, and the count of its companions.
+    pub(super) fn marks(&self, now_us: u64) -> impl Iterator<Item = Mark> + use<> {
         let opacity = if self.is_routine() { ROUTINE_OPACITY } else { 1.0 };
         [
             Mark::Triangle {
@@ -164,6 +191,22 @@ impl Flight<'_> {
                 message: Some(self.message.id),
             },
         ]
+        .into_iter()
+        .chain(self.count_badge(now_us))
+    }
+
+    /// "+2", on the top right corner.
+    fn count_badge(&self, now_us: u64) -> Option<Mark> {
+        if self.companions == 0 {
+            return None;
+        }
+        let badge = Glyph::Pill(Pill {
+            is_filled: true,
+            ..Pill::new(None, format!("+{}", self.companions), COUNT_FONT, self.color)
+        });
+        let bounds = self.glyph.bounds(self.at(now_us));
+        let at = Point::new(bounds.right(), bounds.top - COUNT_FONT.size() / 2.0);
+        Some(Mark::stamp(badge, at))
     }
 
     /// The arrowhead's tip and its two back corners, for a message at `t`.

@@ -14,8 +14,6 @@ use crate::palette::{BAD, MUTED, PANEL, STAGE, Shade, WIRE};
 
 /// The width of the line around a pill or a pending vote.
 const OUTLINE_WIDTH: f64 = 1.3;
-/// The space within a pair of glyphs.
-const PAIR_GAP: f64 = 1.0;
 
 /// A glyph is centered on the origin.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -30,8 +28,6 @@ pub enum Glyph {
     /// A log entry.
     Entry(Chip),
     Pill(Pill),
-    /// A message and the outline of the entry that it names, from left to right.
-    Pair(Box<[Glyph; 2]>),
     Icon {
         icon: Icon,
         size: Tenths,
@@ -89,6 +85,15 @@ impl Glyph {
         }
     }
 
+    pub(super) fn plate((width, height): (f64, f64), radius: f64, fill: Option<Shade>, pen: Option<Pen>) -> Glyph {
+        Glyph::Plate(Plate {
+            size: [width, height].map(tenths),
+            radius: tenths(radius),
+            fill,
+            pen,
+        })
+    }
+
     pub(super) fn icon(icon: Icon, size: f64, color: Shade) -> Glyph {
         let size = tenths(size);
         Glyph::Icon { icon, size, color }
@@ -101,10 +106,6 @@ impl Glyph {
             Glyph::Plate(Plate { size, .. }) => (size[0].get(), size[1].get()),
             Glyph::Entry(chip) => chip.size(),
             Glyph::Pill(pill) => pill.size(),
-            Glyph::Pair(pair) => {
-                let [(left_width, left_height), (right_width, right_height)] = pair.each_ref().map(Glyph::size);
-                (left_width + PAIR_GAP + right_width, left_height.max(right_height))
-            }
             Glyph::Icon { size, .. } | Glyph::Pip { size, .. } => (size.get(), size.get()),
         }
     }
@@ -118,7 +119,6 @@ impl Glyph {
         match self {
             Glyph::Text { text, .. } | Glyph::Pill(Pill { text, .. }) => !text.is_empty(),
             Glyph::Entry(chip) => !chip.lines.is_empty(),
-            Glyph::Pair(pair) => pair.iter().any(Glyph::has_text),
             Glyph::Plate(_) | Glyph::Icon { .. } | Glyph::Pip { .. } => false,
         }
     }
@@ -132,10 +132,7 @@ impl Glyph {
     }
 
     pub fn shapes(&self) -> Vec<Shape> {
-        self.shapes_at(Point::ORIGIN)
-    }
-
-    fn shapes_at(&self, center: Point) -> Vec<Shape> {
+        let center = Point::ORIGIN;
         match *self {
             Glyph::Text {
                 ref text,
@@ -155,12 +152,6 @@ impl Glyph {
             }
             Glyph::Entry(ref chip) => chip.shapes(center),
             Glyph::Pill(ref pill) => pill.shapes(center),
-            Glyph::Pair(ref pair) => {
-                let [left, right] = &**pair;
-                let mut shapes = left.shapes_at(center - Point::new(f64::midpoint(PAIR_GAP, right.width()), 0.0));
-                shapes.extend(right.shapes_at(center + Point::new(f64::midpoint(PAIR_GAP, left.width()), 0.0)));
-                shapes
-            }
             Glyph::Icon { icon, size, color } => vec![icon.shape(center, size.get(), color)],
             Glyph::Pip { state, size, color } => pip_shapes(state, center, size.get(), color),
         }

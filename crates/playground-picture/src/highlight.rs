@@ -1,5 +1,5 @@
-//! Highlights the servers, clients and entries that an author or a caption points at. A highlight is a soft yellow
-//! background, which nothing else in the picture uses.
+//! Highlights the servers, clients and entries that an author or a caption points at. A highlight is a soft background
+//! with a yellow edge, which nothing else in the picture uses.
 
 use playground_model::{Highlight, Layer, Scene, Target};
 
@@ -57,14 +57,4 @@ impl Picture {
 /// The background of a highlighted entry, column or name.
 pub(super) fn spot(area: Rect) -> Mark {
     Mark::plate(area.grown(MARGIN), 6.0, Some(SPOT), Some(EDGE))
-}
-
-/// A highlight without a background, close around its area.
-pub(super) fn frame(area: Rect) -> Mark {
-    Mark::plate(
-        Rect::around(area.center(), area.width + 2.0 * MARGIN, area.height + 1.0),
-        4.0,
-        None,
-        Some(Pen::new(SPOT, 1.4)),
-    )
 }

@@ -40,7 +40,7 @@ impl Sample {
     fn of(glyph: &Glyph) -> Sample {
         Sample {
             shapes: glyph.shapes(),
-            bounds: Rect::around(Point::ORIGIN, (glyph.width() + 2.0).max(SIZE), SIZE),
+            bounds: Rect::around(Point::ORIGIN, (glyph.width() + 2.0).max(SIZE), glyph.size().1.max(SIZE)),
         }
     }
 }
@@ -96,7 +96,7 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
             differs: true,
             ..blank_chip(EntryState::Uncommitted)
         }),
-        Sign::NoOp => chip_sample(Chip::no_op(FONT, lang)),
+        Sign::NoOp { is_quiet } => chip_sample(Chip::no_op(is_quiet, lang)),
         Sign::Copy => Sample::of(&Glyph::plain_text("𝑥".to_owned(), FONT, INK)),
         // The remaining signs appear only in the page's log table.
         Sign::CommitIndex | Sign::MatchIndex | Sign::NextIndex => {

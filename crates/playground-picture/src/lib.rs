@@ -12,6 +12,7 @@
 //! - A *tray* is the row of a card that shows the end of the server's log.
 //! - A *tally* is a row of dots that counts votes or copies toward a majority.
 //! - A *flight* is a message on its way, and a *wall* separates the sides of a partition.
+//! - The *close-up* shows what a server compares.
 //! - The *key* is the legend below the ring.
 //!
 //! There is one file per kind of mark, and `sequence/` draws the sequence diagram. In `layout/`, `seating.rs` fits the
@@ -22,8 +23,8 @@
 
 mod cards;
 mod clients;
+mod close_up;
 mod columns;
-mod comparisons;
 mod counters;
 mod cut_labels;
 mod effects;
@@ -46,6 +47,7 @@ mod notes;
 mod operator;
 pub mod palette;
 mod paragraph;
+mod piles;
 mod pips;
 pub mod poster;
 mod rules;
@@ -68,6 +70,7 @@ use std::rc::Rc;
 use playground_model::zones;
 use playground_text::{Locale, Text};
 
+pub use close_up::CloseUp;
 pub use flight::Flight;
 pub use glyph::Glyph;
 pub use legend::{Sample, sample};
@@ -105,6 +108,8 @@ pub struct Picture {
     tray_width: Option<f64>,
     /// Whether the scenes come from another program's event log rather than from the simulator.
     is_trace: bool,
+    /// Whether entries are bare terms, as in the paper's figures.
+    shows_only_terms: bool,
     /// The author's notes on servers that have not been added yet.
     seat_notes: Vec<(u64, Rc<str>)>,
     key: Rc<DrawnKey>,
@@ -171,6 +176,7 @@ impl Picture {
             highlight: Highlight::default(),
             tray_width: None,
             is_trace: scene.trace.is_some(),
+            shows_only_terms: scene.cluster.shows_only_terms,
             seat_notes: seats::notes(scene),
             key: Rc::new(DrawnKey { source: key, marks }),
         }
@@ -196,6 +202,7 @@ impl Picture {
                 layers,
                 locale,
                 is_trace: scene.trace.is_some(),
+                shows_only_terms: scene.cluster.shows_only_terms,
                 seat_notes: seats::notes(scene),
                 ..self.clone()
             }
@@ -213,10 +220,20 @@ impl Picture {
         let labels = self.label_marks(scene, clock);
         let mut marks = Vec::new();
         self.draw_timers(scene, clock, &mut marks);
-        let flights = self.flights_avoiding(scene, &labels, clock);
+        let mut flights = self.flights_avoiding(scene, &labels, clock);
+        let close_up = self.close_up_avoiding(scene, &labels);
+        let mut request = Vec::new();
+        self.draw_operators_request(scene, &mut request);
+        // These two stand still for a while, and half a message beside them would be unreadable.
+        let covers = request.iter().filter_map(Mark::bounds);
+        for cover in covers.chain(close_up.as_ref().map(|close_up| close_up.area)) {
+            flights.retain(|flight| !flight.bounds(clock.now_us).overlaps(cover));
+        }
+        marks.extend(close_up.as_ref().map(CloseUp::tail));
         self.draw_flights(scene, &flights, &labels, clock, &mut marks);
-        self.draw_operators_request(scene, &mut marks);
+        marks.extend(request);
         marks.extend(labels);
+        marks.extend(close_up.into_iter().flat_map(CloseUp::panel));
         marks
     }
 
@@ -228,11 +245,10 @@ impl Picture {
         let mut marks = Vec::new();
         self.draw_trays(scene, &trays, &mut marks);
         self.draw_logs(scene, &trays, &subject, clock, &mut marks);
-        self.draw_indexes(scene, &trays, &mut marks);
+        self.draw_indexes(scene, &trays, clock, &mut marks);
         self.draw_effects(scene, &trays, &subject, clock, &mut marks);
         self.draw_cards(scene, &subject, clock, &mut marks);
-        self.draw_comparisons(scene, &trays, clock, &mut marks);
-        self.draw_clients(scene, &mut marks);
+        self.draw_clients(scene, &subject, &mut marks);
         self.draw_footer(scene, clock, &mut marks);
         marks
     }

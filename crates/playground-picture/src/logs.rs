@@ -8,7 +8,7 @@ use playground_model::lag::Lag;
 use playground_model::{EffectKind, Scene, Target};
 use playground_text::picture as words;
 
-use super::columns::{Columns, DOTS_WIDTH, GAP};
+use super::columns::{DOTS_WIDTH, GAP};
 use super::glyph::Glyph;
 use super::highlight::spot;
 use super::icon::Icon;
@@ -39,16 +39,14 @@ impl Picture {
         let pointed = self.pointed_at(scene);
         for tray in trays {
             let Tray { columns, tail, .. } = tray;
-            self.draw_tray_box(tray.area, columns, marks);
+            // A log that lags says so instead.
+            let says_empty = columns.count() == 0 && tail.last_index >= columns.last();
+            self.draw_tray_box(tray.area, says_empty, marks);
 
-            // Adjacent highlighted entries share one highlight. A compared entry is the only one in its tray.
-            let is_highlighted = |index| {
-                tray.compared
-                    .map_or(pointed.covers(tray.server, index), |only| only == index)
-            };
+            // Adjacent highlighted entries share one highlight.
             let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
             let indexes: Vec<u64> = indexes
-                .filter(|&index| tray.has_slots && is_highlighted(index))
+                .filter(|&index| tray.has_slots && pointed.covers(tray.server, index))
                 .filter(|&index| tray.slot(index).is_some())
                 .collect();
             for run in indexes.chunk_by(|one, next| one + 1 == *next) {
@@ -63,10 +61,10 @@ impl Picture {
         }
     }
 
-    fn draw_tray_box(&self, tray: Rect, columns: &Columns, marks: &mut Vec<Mark>) {
+    fn draw_tray_box(&self, tray: Rect, says_empty: bool, marks: &mut Vec<Mark>) {
         let pen = Pen::new(EDGE, 1.0);
         marks.push(Mark::plate(tray, tray.height / 5.0, Some(PANEL), Some(pen)));
-        if columns.count() > 0 {
+        if !says_empty {
             return;
         }
         let empty_text = self.localize(&words::empty_log());
@@ -77,7 +75,7 @@ impl Picture {
     }
 
     /// Numbers the columns if the reader has to tell them apart. A log's only entry gets a number if the words name it.
-    pub(super) fn draw_indexes(&self, scene: &Scene, trays: &[Tray], marks: &mut Vec<Mark>) {
+    pub(super) fn draw_indexes(&self, scene: &Scene, trays: &[Tray], clock: Clock, marks: &mut Vec<Mark>) {
         let is_index = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
         let named = scene.cast().map_or(&[][..], |cast| &cast.named_indexes);
         let is_wanted = !named.is_empty()
@@ -96,7 +94,10 @@ impl Picture {
                 continue;
             }
             let columns = &tray.columns;
-            for index in columns.first..=columns.last() {
+            // An entry can pass its number as it slides in.
+            let arriving = self.arriving_entries(scene, tray.server, clock);
+            let last = arriving.map_or(columns.last(), |(first, _)| columns.last().min(first - 1));
+            for index in columns.first..=last {
                 let number = index.to_string();
                 let is_named = named.contains(&index) || tray.compared == Some(index);
                 if let Some(slot) = columns.slot(row, index)
@@ -169,19 +170,13 @@ impl Picture {
                 chip = self.quieted(chip, entry);
             }
             let glyph = Glyph::Entry(chip);
-            let mark = match received {
+            marks.push(match received {
                 Some((first, progress)) if index >= first => {
                     let at = self.slide_start(*server, slot).toward(slot.center(), progress);
                     Mark::stamp(glyph, at).faded((ARRIVAL_OPACITY + progress).min(1.0))
                 }
                 _ => Mark::stamp(glyph, slot.center()),
-            };
-            let is_compared = tray.compared == Some(index);
-            marks.push(mark.faded(if is_compared {
-                1.0
-            } else {
-                subject.entry_opacity(*server, index, entry)
-            }));
+            });
         }
     }
 

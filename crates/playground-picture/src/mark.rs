@@ -3,9 +3,9 @@
 //! The page draws marks on a canvas. To keep that cheap, a mark is either a copy of a [`Glyph`], which is a small
 //! reusable picture, or one of three shapes that a few numbers describe.
 
-use super::glyph::{Glyph, Plate};
+use super::glyph::Glyph;
 use super::shape::{self, Pen, Shape};
-use crate::layout::{Curve, Point, Rect, tenths};
+use crate::layout::{Curve, Point, Rect};
 use crate::palette::Shade;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -50,13 +50,10 @@ impl Mark {
 
     /// A rectangle with rounded corners.
     pub(super) fn plate(rect: Rect, radius: f64, fill: Option<Shade>, pen: Option<Pen>) -> Mark {
-        let plate = Plate {
-            size: [rect.width, rect.height].map(tenths),
-            radius: tenths(radius),
-            fill,
-            pen,
-        };
-        Mark::stamp(Glyph::Plate(plate), rect.center())
+        Mark::stamp(
+            Glyph::plate((rect.width, rect.height), radius, fill, pen),
+            rect.center(),
+        )
     }
 
     pub(super) fn arc(center: Point, radius: f64, share: f64, pen: Pen) -> Mark {
@@ -74,6 +71,14 @@ impl Mark {
             curve,
             pen,
             opacity: 1.0,
+        }
+    }
+
+    /// The box of a stamp.
+    pub(super) fn bounds(&self) -> Option<Rect> {
+        match self {
+            Mark::Stamp { glyph, at, .. } => Some(glyph.bounds(*at)),
+            _ => None,
         }
     }
 

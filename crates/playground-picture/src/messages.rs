@@ -4,19 +4,20 @@
 //! first, because the route depends on its size. Where there is no room for text, the glyph is a *sign*: the same
 //! shape without its words.
 //!
-//! During playback, messages may overlap. A paused picture has to be readable, so `spacing` slides its messages along
+//! During playback, messages may overlap, and `piles` keeps their texts
+//! apart. A paused picture has to be readable, so `spacing` slides its messages along
 //! their routes to separate them. If that is not enough, one kind of message after another is reduced to signs.
 //!
 //! Routes also depend on the [`Barriers`].
 
 use std::mem::{Discriminant, discriminant};
 
-use playground_model::{Check, MessageKind, MessageView, Scene};
+use playground_model::{MessageKind, MessageView, Scene};
 
 use super::flight::Flight;
 use super::glyph::Glyph;
 use super::shape::Shape;
-use super::{Clock, Mark, Picture, has_heavy_workload, spacing};
+use super::{Clock, Mark, Picture, has_heavy_workload, piles, spacing};
 use crate::layout::{Barriers, Detail, Point, Rect, Route, is_dense};
 use crate::palette::STAGE;
 
@@ -44,7 +45,6 @@ impl Picture {
     /// The flight of a message that may differ from the one in the scene, for example while it is being dragged.
     pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Flight<'a> {
         self.build_flight(
-            scene,
             message,
             self.is_sign(scene, message),
             &Barriers::new(&self.ring, &scene.links),
@@ -54,9 +54,14 @@ impl Picture {
     /// Lays out all messages in flight. In a paused picture, they avoid each other and the text in `labels`.
     pub(super) fn flights_avoiding<'a>(&self, scene: &'a Scene, labels: &[Mark], clock: Clock) -> Vec<Flight<'a>> {
         let barriers = Barriers::new(&self.ring, &scene.links);
-        // Messages must not jump when a film waits for its reader.
         if scene.playing || scene.focus().is_some() {
-            return self.build_flights(scene, &[], &barriers);
+            let mut flights = self.build_flights(scene, &[], &barriers);
+            let count = flights.len();
+            piles::bundle(&mut flights, clock.now_us);
+            // Messages must not jump when a film waits for its reader, unless they have to separate.
+            if scene.playing || flights.len() == count {
+                return flights;
+            }
         }
 
         // Each round turns one more kind of message into signs, until no message with words covers text or is covered.
@@ -82,7 +87,7 @@ impl Picture {
     ) -> Vec<Flight<'a>> {
         let build = |message: &'a MessageView| {
             let is_sign = self.is_sign(scene, message) || sign_kinds.contains(&discriminant(&message.kind));
-            self.build_flight(scene, message, is_sign, barriers)
+            self.build_flight(message, is_sign, barriers)
         };
         let staged = &scene.staging.messages;
         let is_staged = |message: &MessageView| staged.iter().any(|(other, _)| other.id == message.id);
@@ -101,13 +106,8 @@ impl Picture {
 
     /// The bounds of the texts that messages must not cover: `labels`, the servers' titles, the texts on barriers and
     /// on the places reserved for new servers, and the zones' names.
-    fn label_boxes(&self, scene: &Scene, labels: &[Mark]) -> Vec<Rect> {
-        let mut boxes = Vec::new();
-        for mark in labels {
-            if let Mark::Stamp { glyph, at, .. } = mark {
-                boxes.push(glyph.bounds(*at));
-            }
-        }
+    pub(super) fn label_boxes(&self, scene: &Scene, labels: &[Mark]) -> Vec<Rect> {
+        let mut boxes: Vec<Rect> = labels.iter().filter_map(Mark::bounds).collect();
         let titles = scene.servers.iter().flat_map(|server| self.title(server));
         let cuts = self.cut_labels(&Barriers::new(&self.ring, &scene.links));
         for shape in titles
@@ -152,29 +152,15 @@ impl Picture {
         }
     }
 
-    fn build_flight<'a>(
-        &self,
-        scene: &Scene,
-        message: &'a MessageView,
-        is_sign: bool,
-        barriers: &Barriers,
-    ) -> Flight<'a> {
-        let (mut glyph, color) = self.message_glyph(message, is_sign);
-        if let Some(comparison) = scene.staging.carried_by(message.id)
-            && let Some(outline) = self.carried_outline(&comparison)
-        {
-            // As in a log, the previous entry comes before the new ones.
-            glyph = Glyph::Pair(Box::new(match comparison.check {
-                Check::PreviousEntry { .. } => [Glyph::Entry(outline), glyph],
-                _ => [glyph, Glyph::Entry(outline)],
-            }));
-        }
+    fn build_flight<'a>(&self, message: &'a MessageView, is_sign: bool, barriers: &Barriers) -> Flight<'a> {
+        let (glyph, color) = self.message_glyph(message, is_sign);
         Flight {
             message,
             route: self.route(message, glyph.size(), barriers),
             glyph,
             color,
             paused_t: None,
+            companions: 0,
         }
     }
 
@@ -231,12 +217,30 @@ impl Picture {
             };
             marks.extend(others.iter().flat_map(|flight| flight.trail(clock.now_us, &labels)));
         }
-        marks.extend(
-            routine
-                .into_iter()
-                .chain(others)
-                .flat_map(|flight| flight.marks(clock.now_us)),
-        );
+        marks.extend(routine.into_iter().flat_map(|flight| flight.marks(clock.now_us)));
+
+        // Half a word is worse than none, so a message fades while it passes behind something.
+        let boxes = self.opaque_boxes(scene);
+        for (nth, flight) in others.iter().enumerate() {
+            let covered = if scene.playing {
+                piles::covered_share(flight, &others[nth + 1..], &boxes, clock.now_us)
+            } else {
+                0.0
+            };
+            let opacity = 1.0 - covered * (1.0 - RECEDED_OPACITY);
+            marks.extend(flight.marks(clock.now_us).map(|mark| mark.faded(opacity)));
+        }
+    }
+
+    /// The trays and the clients.
+    fn opaque_boxes(&self, scene: &Scene) -> Vec<Rect> {
+        let trays = scene.servers.iter().filter_map(|server| self.tray(server.id));
+        let clients = scene
+            .activity
+            .clients
+            .iter()
+            .filter_map(|client| self.ring.client(client.id));
+        trays.chain(clients).collect()
     }
 
     /// Returns a disc in the background color wherever a client's message crosses a wall. Partitions only separate
@@ -266,7 +270,6 @@ fn kind_to_shrink(
     sign_kinds: &[Discriminant<MessageKind>],
 ) -> Option<MessageKind> {
     let in_conflict = conflicts.iter().map(|&nth| &flights[nth]);
-    // An outline keeps its words even beside a sign.
     let worded = in_conflict
         .filter(|flight| flight.glyph.has_text() && !sign_kinds.contains(&discriminant(&flight.message.kind)));
     // Prefer a message without entries (`false` sorts first), because an entry's words say the most.

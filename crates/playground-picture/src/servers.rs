@@ -78,15 +78,6 @@ impl Picture {
             })
     }
 
-    /// Where a server's term is written, relative to its center.
-    pub(super) fn term_bounds(&self, server: &ServerView) -> Option<Rect> {
-        let (term, _) = self.term_or_value(server).filter(|_| server.value.is_none())?;
-        self.server_face(server).into_iter().find_map(|shape| match shape {
-            Shape::Label(label) if label.text == term => Some(label.bounds()),
-            _ => None,
-        })
-    }
-
     /// What is inside a server, from top to bottom: a crown, its name, its term or value, and a cross if it is down.
     fn face_rows(&self, server: &ServerView) -> Vec<Shape> {
         let radius = self.ring.radius;

@@ -1,19 +1,12 @@
-//! Decides what recedes under a line: the entries, tallies and notes that the line is not about.
-//!
-//! A line is about an entry that it names, highlights or compares, or that changes under it. If there is no such entry,
-//! it is about the whole log of each server that it names.
+//! Decides what recedes under a line: the tallies, notes and clients that the line is not about. Entries never do,
+//! because a pale entry means one that is not committed.
 
-use std::ops::RangeInclusive;
-
-use playground_model::{Actor, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
+use playground_model::{Actor, ClientView, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
 use playground_text::controls;
 
 use super::Picture;
-use super::table::entry_view;
 
-/// A committed entry keeps its solid box and light text, so at this opacity it does not look uncommitted.
-const ENTRY_OPACITY: f64 = 0.42;
-const CARD_OPACITY: f64 = 0.35;
+const RECEDED_OPACITY: f64 = 0.35;
 
 pub(super) struct Subject<'a> {
     /// `None` if nothing recedes.
@@ -26,19 +19,6 @@ pub(super) struct Subject<'a> {
 }
 
 impl Picture {
-    /// Which of the entries at these indexes recede in a log table, each with its server.
-    pub fn receding_entries(&self, scene: &Scene, indexes: RangeInclusive<u64>) -> Vec<(u64, u64)> {
-        let subject = self.subject(scene);
-        let mut receding = Vec::new();
-        for row in scene.logs.iter() {
-            let recedes = |&index: &u64| {
-                entry_view(row, index).is_some_and(|entry| subject.entry_opacity(row.server, index, &entry) < 1.0)
-            };
-            receding.extend(indexes.clone().filter(recedes).map(|index| (row.server, index)));
-        }
-        receding
-    }
-
     /// Whether the current line speaks of a no-op, so that quiet ones get their labels back.
     pub fn names_no_ops(&self, scene: &Scene) -> bool {
         self.subject(scene).names_no_ops
@@ -66,29 +46,28 @@ impl Subject<'_> {
         self.names_no_ops || is_selected || self.pointed.covers(server, index)
     }
 
-    pub(super) fn entry_opacity(&self, server: u64, index: u64, entry: &EntryView) -> f64 {
-        let Some((focus, context)) = self.focus.and_then(|focus| Some((focus, focus.context.as_ref()?))) else {
-            return 1.0;
-        };
-        // Lines name a change of members in many ways.
-        let is_named = self.names(entry) || (entry.change.is_some() && !self.line.contains('='));
-        let is_entry = |target| matches!(target, Target::Index(_) | Target::Entry { .. });
-        let is_about_entries =
-            self.line.contains('=') || focus.targets.targets().chain(context.targets()).any(is_entry);
-        let is_in_named_log = !is_about_entries && focus.names(Actor::Server(server));
-        let is_in_compared_log = context
+    /// The opacity of a client. One stays if the line names its request, or speaks of clients without naming any.
+    pub(super) fn client_opacity(&self, client: &ClientView) -> f64 {
+        let Some(focus) = self.focus else { return 1.0 };
+        let is_context = focus
+            .context
+            .as_ref()
+            .is_some_and(|context| context.has(Target::Client(client.id)));
+        let names_request = client
+            .call
+            .as_ref()
+            .is_some_and(|call| prose::names(&self.line, &call.label));
+        let names_none = !focus
+            .targets
             .targets()
-            .any(|target| matches!(target, Target::Entry { server: id, .. } if id == server));
-        let is_doomed = entry.differs && is_in_compared_log;
-        if is_named
-            || is_in_named_log
-            || is_doomed
-            || self.pointed.covers(server, index)
-            || context.covers(server, index)
-        {
+            .any(|target| matches!(target, Target::Client(_)));
+        let speaks_of_clients = ["client", "客户端"]
+            .iter()
+            .any(|word| self.line.to_lowercase().contains(word));
+        if focus.names(Actor::Client(client.id)) || is_context || names_request || (names_none && speaks_of_clients) {
             1.0
         } else {
-            ENTRY_OPACITY
+            RECEDED_OPACITY
         }
     }
 
@@ -100,7 +79,7 @@ impl Subject<'_> {
         if self.is_about(server) || counts_subject {
             1.0
         } else {
-            CARD_OPACITY
+            RECEDED_OPACITY
         }
     }
 

@@ -44,44 +44,27 @@ impl Picture {
 
     pub(super) fn trays<'a>(&self, scene: &'a Scene, columns: &'a Columns) -> Vec<Tray<'a>> {
         let tray = |(server, tail)| {
-            let held = scene
-                .staging
-                .comparison_at(server)
-                .and_then(|(comparison, _)| comparison.slot());
+            let comparison = scene.staging.comparison.map(|(comparison, _)| comparison);
+            let compared = comparison.and_then(|comparison| comparison.index_in(server));
             let mut tray = Tray {
                 server,
                 area: self.tray(server)?,
                 columns: Cow::Borrowed(columns),
                 tail: Cow::Borrowed(tail),
-                compared: held.or_else(|| named_index(scene, server)),
-                has_slots: columns.shows(tail) || held.is_some(),
+                compared,
+                has_slots: columns.shows(tail) || compared.is_some(),
             };
-            let mut shown = scene.staging.shown_comparisons();
-            let is_party = held.is_some() || shown.any(|(comparison, _)| comparison.sender == server);
-            if let Some(index) = tray.compared.filter(|&index| is_party && index > 0)
+            if let Some(index) = compared
                 && tray.slot(index).is_none()
             {
                 let tail = tail_from(scene, server, index)?;
                 tray.columns = Cow::Owned(self.columns_from(index, &tail, columns, tray.area));
                 tray.tail = Cow::Owned(tail);
-                tray.has_slots = true;
             }
             Some(tray)
         };
         (1..).zip(&scene.activity.tails).filter_map(tray).collect()
     }
-}
-
-/// The index that a request from this server names, from its departure until its comparison is over.
-fn named_index(scene: &Scene, server: u64) -> Option<u64> {
-    let staging = &scene.staging;
-    let carried = scene
-        .messages
-        .iter()
-        .filter_map(|message| staging.carried_by(message.id));
-    let mut comparisons = carried.chain(staging.shown_comparisons().map(|(comparison, _)| comparison));
-    let own = comparisons.find(|comparison| comparison.sender == server)?;
-    Some(own.carried()?.index.0)
 }
 
 /// The entries of a server's log from an index on, as many as a tail holds.

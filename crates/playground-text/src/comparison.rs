@@ -1,36 +1,50 @@
-//! What a server compares when a request arrives, as the picture shows it. The message's side comes first.
+//! What a server compares when a request arrives, as the close-up and the log table show it.
 
 crate::texts! {
     comparison;
 
-    // The outline of an entry that a request names.
-    last(index) = "last: {index}", "末条 {index}";
-    no_last = "empty", "空日志";
-    previous(index) = "after {index}", "前一条 {index}";
+    // Above each side. Without room for these, the server's name is enough.
+    last_entry_of(server) = "{server:name}’s last entry", "{server:name} 的末条";
+    log_of(server) = "{server:name}’s log", "{server:name} 的日志";
+    entry_of(server, index) = "{server:name}’s entry {index}", "{server:name} 的条目 {index}";
+    term_of(server) = "{server:name}’s term", "{server:name} 的任期";
+    vote_of(server) = "{server:name} voted for", "{server:name} 已投给";
+    candidate = "candidate", "请求者";
+    committed_by(server) = "{server:name} committed", "{server:name} 提交到";
+    checked_by(server) = "{server:name} checked", "{server:name} 核对到";
 
-    // The two sides.
-    terms(theirs, sign: &str, mine) = "term {theirs} {sign} term {mine}", "任期 {theirs} {sign} 任期 {mine}";
-    terms_in_short(theirs, sign: &str, mine) = "T{theirs} {sign} T{mine}", "T{theirs} {sign} T{mine}";
-    lengths(theirs, sign: &str, mine) = "{theirs} {sign} {mine} {mine|entry|entries}", "{theirs} 条 {sign} {mine} 条";
-    lengths_in_short(theirs, sign: &str, mine) = "{theirs} {sign} {mine}", "{theirs} {sign} {mine}";
-    no_entry(index) = "no entry {index}", "缺条目 {index}";
-    no_entry_in_short = "no entry", "缺条目";
-    voted_for_itself = "voted for itself", "已投给自己";
-    has_voted = "has voted", "已投过票";
+    // In each side.
+    entries(count) = "{count} {count|entry|entries}", "{count} 条";
+    up_to(index) = "up to {index}", "条目 {index}";
+    none = "none", "没有";
 
-    // The result.
+    // What the server finds.
     newer = "newer", "较新";
     older = "older", "较旧";
     longer = "longer", "较长";
+    longer_but_older = "longer but older", "较长却较旧";
     shorter = "shorter", "较短";
     equal = "equal", "等长";
     matches = "match", "匹配";
     no_match = "no match", "不匹配";
-    in_term(term) = "in term {term}", "任期 {term} 内";
+    missing = "missing", "缺失";
+    conflict = "conflict", "冲突";
+    no_conflict = "no conflict", "没有冲突";
+    has_voted = "has voted", "已投过票";
     outdated = "outdated", "已过期";
-    ignored = "ignored", "被忽略";
-    terms_ignored = "terms ignored", "未比较任期";
+    unchecked = "unchecked", "未核对";
 
-    // Beside the entries that the receiver has given up.
-    deleted = "deleted", "已删除";
+    // What it does about that.
+    votes = "votes", "投票";
+    would_vote = "would vote", "愿意投票";
+    no_vote = "no vote", "不投";
+    votes_anyway = "votes anyway", "照样投票";
+    accepted = "accepted", "接受";
+    rejected = "rejected", "拒绝";
+    accepted_anyway = "accepted anyway", "照样接受";
+    replaced = "replaced", "覆盖";
+    deletes_anyway = "deletes anyway", "照样删除";
+    commits_anyway = "commits anyway", "照样提交";
+
+    result(finding: crate::Text, outcome: crate::Text) = "{finding}: {outcome}", "{finding}：{outcome}";
 }

@@ -4,7 +4,6 @@ crate::texts! {
     picture;
 
     // Logs.
-    term_word = "term", "任期";
     term_in_short(term) = "T{term}", "T{term}";
     entry(index) = "entry {index}", "条目 {index}";
     /// Below a write that is already earlier in the log.

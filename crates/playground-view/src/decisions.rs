@@ -4,7 +4,7 @@
 //! comes from the reasons that the receiver gives.
 
 use playground_model::{Check, Comparison, Verdict};
-use raft_core::{Body, EntriesRejection, Message, NodeId, Position, Reason, Rule, Rules, Term, VoteDenial};
+use raft_core::{Body, EntriesRejection, Index, Log, Message, NodeId, Position, Reason, Rule, Rules, Term, VoteDenial};
 use raft_sim::{Event, EventKind, InFlight, MessageId, Moment, Server, Timeline, World, kv};
 
 use crate::explain::flight::{between_servers, kind};
@@ -41,6 +41,9 @@ pub struct Arrival {
     last: Position,
     /// For an AppendEntries, the term of the receiver's entry at the previous index.
     term_at_previous: Option<Term>,
+    /// The first entry in the message for which the receiver has another, with that one's term. Without a conflict,
+    /// it is the last entry that both have.
+    overlap: Option<(Position, Term)>,
 }
 
 impl Arrival {
@@ -60,7 +63,7 @@ impl Arrival {
         let node = world.node_of(message.to)?;
         let term_at_previous = match &message.body {
             Body::AppendEntries(request) => node.log().term_at(request.previous.index),
-            Body::RequestVote { .. } | Body::RequestPreVote { .. } => None,
+            Body::RequestVote { .. } | Body::RequestPreVote { .. } | Body::InstallSnapshot(_) => None,
             _ => return None,
         };
         Some(Arrival {
@@ -71,6 +74,7 @@ impl Arrival {
             voted_for: node.voted_for(),
             last: node.log().last_position(),
             term_at_previous,
+            overlap: overlap(&message.body, node.log()),
         })
     }
 
@@ -81,7 +85,7 @@ impl Arrival {
         if !matches!(own.first()?.kind, EventKind::Delivered { message, .. } if message == self.id) {
             return None;
         }
-        let (check, verdict, interest) = own.iter().find_map(|event| match (&event.kind, &self.message.body) {
+        let first_check = |event: &Event| match (&event.kind, &self.message.body) {
             (EventKind::Because(reason), Body::AppendEntries(request)) => {
                 self.check_entries(request.previous, reason, earlier)
             }
@@ -89,7 +93,13 @@ impl Arrival {
                 self.check_vote(*last, reason, timeline.world())
             }
             _ => None,
-        })?;
+        };
+        // What follows from an accepted request says more than its acceptance, unless that has broken a rule.
+        let later = own.iter().find_map(|event| self.check_consequence(event));
+        let (check, verdict, interest) = match own.iter().find_map(first_check) {
+            Some(first @ (_, Verdict::IsIgnored, _)) => first,
+            first => later.or(first)?,
+        };
         let comparison = Comparison {
             message: self.id.0,
             kind: kind(&self.message),
@@ -114,10 +124,7 @@ impl Arrival {
         } else {
             Check::Lengths { theirs, mine }
         };
-        let vote = |given_to: NodeId| Check::Vote {
-            given_to: given_to.0,
-            term: self.term.0,
-        };
+        let vote = |NodeId(given_to)| Check::Vote { given_to };
         let rival = self
             .voted_for
             .filter(|&given_to| given_to != self.message.from && self.term == self.message.term);
@@ -190,10 +197,40 @@ impl Arrival {
             Reason::EntriesAccepted { .. } if self.term_at_previous != Some(theirs.term) => {
                 (previous, Verdict::IsIgnored)
             }
-            Reason::EntriesAccepted { truncated: 0, .. } if !self.follows_rejection(earlier) => {
+            Reason::EntriesAccepted { .. } if !self.follows_rejection(earlier) => {
                 return Some((previous, Verdict::Passes, Interest::Routine));
             }
             Reason::EntriesAccepted { .. } => (previous, Verdict::Passes),
+            _ => return None,
+        };
+        Some((check, verdict, Interest::Notable))
+    }
+
+    /// The check behind a deletion, or behind a commit that goes too far.
+    fn check_consequence(&self, event: &Event) -> Option<(Check, Verdict, Interest)> {
+        let (check, verdict) = match (&event.kind, &self.message.body) {
+            (
+                EventKind::Because(Reason::EntriesAccepted { truncated: 1.., .. })
+                | EventKind::Restored { discarded: Some(_), .. },
+                _,
+            ) => {
+                let (theirs, mine) = self.overlap?;
+                let verdict = if theirs.term == mine {
+                    Verdict::IsIgnored
+                } else {
+                    Verdict::Fails
+                };
+                (Check::Conflict { theirs, mine: mine.0 }, verdict)
+            }
+            (EventKind::Because(Reason::CommitLearned { .. }), Body::AppendEntries(request))
+                if event.missing_rule == Some(Rule::BoundCommitByMatch) =>
+            {
+                let check = Check::Commit {
+                    theirs: request.commit.0,
+                    checked: request.previous.index.0 + request.entries.len() as u64,
+                };
+                (check, Verdict::IsIgnored)
+            }
             _ => return None,
         };
         Some((check, verdict, Interest::Notable))
@@ -221,4 +258,26 @@ impl Arrival {
         });
         was_rejected.unwrap_or(false)
     }
+}
+
+/// See [`Arrival::overlap`]. A snapshot names only its last entry.
+fn overlap(body: &Body<kv::Command>, log: &Log<kv::Command>) -> Option<(Position, Term)> {
+    let named: Vec<Position> = match body {
+        Body::AppendEntries(request) => {
+            let entries = (request.previous.index.0 + 1..).map(Index).zip(request.entries.iter());
+            entries
+                .map(|(index, entry)| Position {
+                    index,
+                    term: entry.term,
+                })
+                .collect()
+        }
+        Body::InstallSnapshot(chunk) => vec![chunk.last],
+        _ => return None,
+    };
+    let mut pairs = named
+        .iter()
+        .filter_map(|&theirs| Some((theirs, log.term_at(theirs.index)?)));
+    let conflict = pairs.clone().find(|(theirs, mine)| theirs.term != *mine);
+    conflict.or(pairs.next_back())
 }

@@ -1,32 +1,76 @@
-//! A comparison in the log table: which entries it is about, and its result if the table is the main picture.
+//! The result of a comparison, in a log table that is the main picture. It lies in the receiver's row, beside the
+//! compared cell.
 
-use playground_session::model::{Comparison, ServerView, Verdict};
+use playground_session::model::{Comparison, Verdict};
 use playground_text::Locale;
+use web_sys::Element;
 use yew::prelude::*;
 
-/// The index of the entry that a server compares, or that its own request names.
-pub(super) fn compared_index(servers: &[ServerView], server: &ServerView) -> Option<u64> {
-    if let Some(own) = server.comparison {
-        return own.slot();
-    }
-    let mut comparisons = servers.iter().filter_map(|other| other.comparison);
-    let named = comparisons
-        .find(|comparison| comparison.sender == server.id)?
-        .carried()?;
-    Some(named.index.0)
-}
+use crate::ui::dom;
 
+/// The space beside the compared cell, which clears its highlight.
+const GAP_PX: f64 = 5.0;
+
+/// The result is part of the row's heading, which is always rendered. [`place`] moves it to its cell.
 pub(super) fn view(comparison: &Comparison, locale: Locale) -> Html {
-    let [formula, _short] = comparison.formula();
-    let sign = match comparison.verdict {
-        Verdict::Passes => "✓",
-        Verdict::Fails => "✕",
-        Verdict::IsIgnored => "·",
+    let (class, sign) = match comparison.verdict {
+        Verdict::Passes => ("passes", "✓ "),
+        Verdict::Fails => ("fails", "✕ "),
+        Verdict::IsIgnored => ("ignored", ""),
     };
+    let [theirs, mine] = comparison.sides().map(|side| side.value[0].text(locale));
     html! {
-        <span class={classes!("check-result", (comparison.verdict == Verdict::Passes).then_some("passes"))}>
-            <b>{ formula.text(locale) }</b>
-            { format!(" {sign} {}", comparison.conclusion().text(locale)) }
+        <span class={classes!("check-result", class)} data-slot={comparison.slot().map(|slot| slot.to_string())}>
+            // Compared entries are highlighted in their cells instead.
+            if comparison.slot().is_none() {
+                <span class="in-full">{ format!("{theirs} {} {mine}", comparison.sign()) }</span>
+            }
+            <b class="in-full">{ sign }{ comparison.result().text(locale) }</b>
+            <b class="in-short">{ sign }{ comparison.outcome().text(locale) }</b>
         </span>
     }
+}
+
+/// Gives the result the longest wording that has room beside its cell, and moves it there.
+pub(super) fn place(scroller: &Element) -> Option<()> {
+    let result = dom::find(scroller, ".check-result")?;
+    let heading = result.parent_element()?;
+    let row = heading.parent_element()?;
+
+    // Distances are measured from the heading's right edge.
+    let scale = dom::scale(scroller);
+    let origin = dom::bounds(&heading).right();
+    let px = |x: f64| (x - origin) / scale;
+    let end = px(dom::bounds(scroller).left()) + f64::from(scroller.client_width()) - GAP_PX;
+    let slot = result.get_attribute("data-slot");
+    let cell = slot.and_then(|slot| dom::find(&row, &format!("[data-index='{slot}']")));
+    let (before, after) = cell.as_ref().map(dom::bounds).map_or((0.0, 0.0), |cell| {
+        (px(cell.left()) - GAP_PX, (px(cell.right()) + GAP_PX).max(0.0))
+    });
+    // The entries after the cell are the ones at stake, so the result rather covers earlier ones.
+    let next = cell.and_then(|cell| cell.next_element_sibling());
+    let has_later_entries = next.is_some_and(|next| dom::find(&next, ".entry").is_some());
+
+    let column_px = dom::layout_size(&dom::find(scroller, "th.index")?).0;
+    let mut left = 0.0;
+    for wording in ["in-full", "in-short"] {
+        result.set_attribute("data-wording", wording).ok()?;
+        dom::set_css_number(&result, "--width-pixels", 0.0);
+        // It covers whole columns, so that no sliver of an entry is left beside it.
+        let own_px = dom::bounds(&result).width() / scale + GAP_PX;
+        let width = (own_px / column_px).ceil() * column_px - GAP_PX;
+        dom::set_css_number(&result, "--width-pixels", width);
+        let places = if has_later_entries {
+            [before - width, after]
+        } else {
+            [after, before - width]
+        };
+        let fitting = places.into_iter().find(|&left| left >= 0.0 && left + width <= end);
+        left = fitting.unwrap_or(after.min(end - width));
+        if fitting.is_some() {
+            break;
+        }
+    }
+    dom::set_css_number(&result, "--left-pixels", left);
+    Some(())
 }

@@ -16,10 +16,10 @@ use gloo_timers::callback::Timeout;
 use playground_session::model::LogRow;
 use web_sys::Element;
 
-use super::SCROLLER;
 use super::columns::{Columns, Extent, Viewport};
 use super::fit::{Fit, snap};
 use super::focus::{FocusedEntry, move_focus_from_end_button, scroll_focus_into_view};
+use super::{SCROLLER, check_result};
 use crate::ui::dom;
 use crate::ui::recycled_keys::RecycledKeys;
 
@@ -109,6 +109,7 @@ impl LogScroll {
             let scroller = scroller.clone();
             self.snap_timer = Some(Timeout::new(SCROLL_END_MS, move || snap(&scroller, is_forward)));
         }
+        check_result::place(&scroller);
         self.fit = fit;
         self.left_px = scroller.scroll_left();
         self.end_px = self.viewport.at_end.then_some(self.left_px);
@@ -153,6 +154,9 @@ impl LogScroll {
         let fit = scroller.as_ref().and_then(Fit::apply);
         let has_changed = self.extent != extent || fit.is_some_and(|fit| fit != self.fit);
         self.extent = extent;
+        if let Some(scroller) = &scroller {
+            check_result::place(scroller);
+        }
 
         // A changed highlight decides where to scroll. Otherwise, the table follows the growing logs.
         if let Some(scroller) = &scroller

@@ -52,8 +52,6 @@ pub(crate) struct Props {
     pub(crate) pointed: Option<u64>,
     /// The servers and entries that the author or a caption highlights.
     pub(crate) highlight: Highlight,
-    /// The entries that the current line is not about, each with its server.
-    pub(crate) receding: Vec<(u64, u64)>,
     /// Whether a no-op shows only its term, unless it is highlighted or pointed at.
     pub(crate) has_quiet_no_ops: bool,
     pub(crate) columns: Columns,

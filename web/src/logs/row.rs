@@ -34,8 +34,6 @@ struct RowProps {
     /// Whether an entry that is not on disk yet looks different.
     shows_disks: bool,
     has_quiet_no_ops: bool,
-    /// The indexes of the entries that the current line is not about.
-    receding: Vec<u64>,
     is_terms_only: bool,
     crashes_server: bool,
     role: Role,
@@ -45,8 +43,6 @@ struct RowProps {
     note: Option<String>,
     /// What the server is seen comparing, if the table shows that.
     comparison: Option<Comparison>,
-    /// The index of the entry that the server compares, or that its request names.
-    compared_index: Option<u64>,
     /// Whether the note is the table's own, and says that the server is cut off.
     is_cut_off: bool,
     term: u64,
@@ -80,12 +76,6 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         hidden_columns: hidden_columns.to_vec(),
         shows_disks: props.layers.has(Layer::Details),
         has_quiet_no_ops: props.has_quiet_no_ops,
-        receding: props
-            .receding
-            .iter()
-            .filter(|(id, _)| *id == row.server)
-            .map(|&(_, index)| index)
-            .collect(),
         is_terms_only: props.is_terms_only,
         crashes_server: props.crashes_servers,
         role: server.role,
@@ -97,7 +87,6 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
             .map(|note| prose::plain(note, props.ui.locale.names))
             .or_else(|| is_cut_off.then(|| logs::cut_off().text(props.ui.locale))),
         comparison: server.comparison.filter(|_| props.shows_comparisons),
-        compared_index: check_result::compared_index(&props.servers, server),
         is_cut_off,
         term: server.term,
         // `visible_from` changes as the table scrolls, but `view` never reads it. A constant keeps the props equal, so
@@ -118,8 +107,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
 
 /// The row's pointers, except those that have scrolled away: their names would appear below the row's heading.
 fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
-    // A comparison's result takes their place.
-    if props.style != TableStyle::Pointers || (props.shows_comparisons && server.comparison.is_some()) {
+    if props.style != TableStyle::Pointers {
         return Vec::new();
     }
     let first_visible = props.columns.visible_from;
@@ -256,7 +244,7 @@ fn cell(props: &RowProps, index: u64) -> Html {
 /// A highlighted column has one outline, and a single entry has its own.
 fn highlight_class(props: &RowProps, index: u64) -> Option<&'static str> {
     let (highlight, server) = (&props.highlight, props.row.server);
-    if props.compared_index == Some(index) || highlight.has(Target::Entry { server, index }) {
+    if highlight.has(Target::Entry { server, index }) {
         return Some("spot");
     }
     highlight.has(Target::Index(index)).then_some("spot-column")
@@ -310,7 +298,6 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
         (!entry.durable && props.shows_disks).then_some("not-durable"),
         entry.is_copy.then_some("copy"),
         differs.then_some("differs"),
-        props.receding.contains(&index).then_some("receding"),
         (props.selected_index == Some(index)).then_some("asked")
     );
     // One tab stop per log: the selected entry, or else the last one. The arrow keys reach the others.

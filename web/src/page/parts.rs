@@ -96,11 +96,6 @@ pub(super) fn logs(page: &Page) -> Part {
     let is_main_picture =
         !page.appearance.pictures().has(PartSet::RING) || page.appearance.has_logs_on_stage(page.scene);
     let props = logs::Props {
-        receding: if is_main_picture {
-            page.picture.receding_entries(page.scene, columns.from..=columns.to)
-        } else {
-            Vec::new()
-        },
         has_quiet_no_ops: layers.has(Layer::QuietNoOps) && !page.picture.names_no_ops(page.scene),
         logs: page.scene.logs.clone(),
         servers: page.servers.clone(),

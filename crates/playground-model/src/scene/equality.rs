@@ -115,10 +115,12 @@ impl Scene {
         {
             return false;
         }
-        // A comparison takes the place of its receiver's title, which is in the document.
-        let [shown, others_shown] =
-            [self, other].map(|scene| scene.staging.shown_comparisons().map(|(shown, _)| shown));
-        if !shown.eq(others_shown) {
+        // A comparison changes the highlights and the log table, which are in the document.
+        let [shown, others_shown] = [self, other].map(|scene| {
+            let comparison = scene.staging.comparison;
+            comparison.map(|(shown, phase)| (shown, std::mem::discriminant(&phase)))
+        });
+        if shown != others_shown {
             return false;
         }
         let with_others_motion = Scene {

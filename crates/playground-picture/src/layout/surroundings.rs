@@ -8,7 +8,7 @@
 //! `(width, height)`.
 
 use super::ring::{MARGIN, neighbors};
-use super::{Card, Point, Rect, Ring, ZoneSpec};
+use super::{Point, Rect, Ring, ZoneSpec};
 
 /// The space that a free spot leaves around servers and around labels.
 const SERVER_CLEARANCE: f64 = 2.0;
@@ -140,17 +140,6 @@ impl Ring {
                 .iter()
                 .all(|seat| spot.distance(seat.center) >= self.reach + SERVER_CLEARANCE)
             && self.labels().all(|label| !label.grown(LABEL_CLEARANCE).overlaps(spot))
-    }
-
-    /// Whether a spot in a card's rows stays within the card, or sticks out only where there is nothing else.
-    pub fn is_free_beside(&self, card: Card, spot: Rect) -> bool {
-        let is_within = card.bounds.left <= spot.left && spot.right() <= card.bounds.right();
-        let is_clear = self.frame.overhang(spot.grown(1.0)) == 0.0
-            && self.seats.iter().all(|seat| spot.distance(seat.center) >= self.reach)
-            && self
-                .labels()
-                .all(|label| label == card.bounds || !label.grown(LABEL_CLEARANCE).overlaps(spot));
-        is_within || (is_clear && !self.is_on_link(spot))
     }
 
     /// A free spot of this size along the picture's edge, preferably in the top left corner.

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use playground_model::example::Outline;
-use playground_model::{Focus, Layers, Target};
+use playground_model::{Actor, Focus, Layers, Target};
 use playground_text::{Locale, Text, beats as words};
 use playground_view::explain::happening::{Happening, Load, Weight, What};
 use raft_sim::{Instant, Moment};
@@ -130,7 +130,7 @@ fn open_passage(first: &mut Beat, draft: &Draft, footage: &Footage) -> Option<Be
     None
 }
 
-/// Lets everything recede under a line with a subject, except what its stretch changes, compares or counts.
+/// Lets tallies, notes and clients recede under a line with a subject, except those that count or act in its stretch.
 fn add_context(beat: &mut Beat, footage: &Footage) {
     let Some(focus) = beat
         .focus
@@ -140,15 +140,9 @@ fn add_context(beat: &mut Beat, footage: &Footage) {
         return;
     };
     let stretch = footage.happenings_between(beat.from, beat.rest);
-    let changed = stretch
-        .iter()
-        .filter(|happening| happening.weight() > Weight::Routine || happening.who.iter().any(|&who| focus.names(who)))
-        .flat_map(|happening| &happening.entries)
-        .map(|&entry| match entry {
-            Target::Entry { index, .. } => Target::Index(index),
-            other => other,
-        });
-    let compared = beat.decisions.iter().flat_map(|decision| decision.comparison.entries());
+    let stages = stretch.iter().filter(|happening| happening.weight() >= Weight::Stage);
+    let clients = stages.flat_map(Happening::targets);
+    let clients = clients.filter(|target| matches!(target, Target::Client(_)));
     let is_counting = |happening: &&Happening| {
         let is_request = matches!(happening.what, What::IsAsked(_) | What::Refuses(..));
         is_request
@@ -156,7 +150,7 @@ fn add_context(beat: &mut Beat, footage: &Footage) {
             || matches!(happening.what, What::Commits(Load::Writes | Load::Members))
     };
     let counting = stretch.iter().filter(is_counting).flat_map(Happening::targets);
-    focus.context = Some(changed.chain(compared).chain(counting).collect());
+    focus.context = Some(clients.chain(counting).collect());
 }
 
 /// The beat for a time in which nothing gets a line; `None` unless time passes.
@@ -226,6 +220,7 @@ impl Draft {
             text: joined.line(layers),
             focus: Focus {
                 targets: joined.targets().collect(),
+                protagonist: protagonist(&[&joined]),
                 messages: Some(flights::related(&footage.flights, group).into()),
                 context: None,
             },
@@ -243,6 +238,17 @@ impl Draft {
             sent_until_us: sent_until_us(last, footage),
         }
     }
+}
+
+/// The one server that acts in some happenings, or else the one that they all act on, such as the candidate that
+/// several servers vote for.
+fn protagonist(happenings: &[&Happening]) -> Option<u64> {
+    let only = |party: fn(&Happening) -> &[Actor]| {
+        let actors = happenings.iter().flat_map(|happening| party(happening));
+        let servers: BTreeSet<u64> = actors.filter_map(|actor| actor.server()).collect();
+        servers.first().copied().filter(|_| servers.len() == 1)
+    };
+    only(|happening| &happening.who).or_else(|| only(|happening| &happening.whom))
 }
 
 /// Gives each line its moments. Where the motion after one event is also the motion before the next, it goes to the

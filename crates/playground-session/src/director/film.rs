@@ -196,7 +196,7 @@ impl Film {
 
     pub(crate) fn staging(&self, real_us: u64) -> Staging {
         let mut staging = Staging {
-            comparisons: self.comparisons.iter().filter_map(|timed| timed.at(real_us)).collect(),
+            comparison: self.comparisons.iter().find_map(|timed| timed.at(real_us)),
             rests_us: Rc::clone(&self.rests_us),
             ..Staging::default()
         };

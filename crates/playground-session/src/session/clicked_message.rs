@@ -1,6 +1,6 @@
 //! The comparison that the selected message is heading for. It is found by playing a copy up to the arrival.
 
-use playground_model::{Comparison, Phase, Selection, Share};
+use playground_model::{Comparison, Phase, Selection};
 use playground_view::decisions::{Arrival, Decision};
 use raft_core::{NodeId, Position, Term};
 use raft_sim::{InFlight, Timeline};
@@ -57,9 +57,8 @@ impl ClickedMessage {
         let is_recent = now >= decision.moment && now.at.since_us(decision.moment.at) < RESULT_US;
         let phase = match packet(timeline, self.id) {
             Some(packet) if Arrival::of(timeline.world(), packet).as_ref() == Some(arrival) => Phase::Previewed,
-            Some(_) => Phase::Carried,
-            None if is_recent && receiver_state(timeline, decision) == *receiver => Phase::Decided(Share::WHOLE),
-            None => return None,
+            None if is_recent && receiver_state(timeline, decision) == *receiver => Phase::Decided,
+            _ => return None,
         };
         Some((decision.comparison, phase))
     }

@@ -144,12 +144,9 @@ impl Session {
             staging = staging.without_motion();
         }
         let clicked = self.place.clicked_message.as_ref();
-        if let Some((comparison, phase)) = clicked.and_then(|clicked| clicked.comparison(self.timeline())) {
-            staging
-                .comparisons
-                .retain(|(other, _)| other.receiver != comparison.receiver);
-            staging.comparisons.push((comparison, phase));
-        }
+        staging.comparison = clicked
+            .and_then(|clicked| clicked.comparison(self.timeline()))
+            .or(staging.comparison);
         staging
     }
 

@@ -33,7 +33,7 @@ fn a_clip_shows_the_comparison_that_answers_its_question() {
     assert!(
         frames(&mut clip, &reel)
             .iter()
-            .any(|frame| frame.contains("terms ignored"))
+            .any(|frame| frame.contains("votes anyway"))
     );
 }
 

@@ -2,14 +2,13 @@
 
 use std::rc::Rc;
 
-use playground_session::layout::Rect;
 use playground_session::model::{
     Check, Comparison, Layers, MessageKind, MessageView, Phase, Scene, Selection, Share, Verdict,
 };
-use playground_session::picture::{Clock, Glyph, Mark, Picture, Shape};
+use playground_session::picture::{Clock, CloseUp, Picture};
 use playground_session::session::{Action, Player, Session};
 use playground_text::Lang;
-use raft_core::{Body, NodeId};
+use raft_core::{Body, NodeId, Term};
 use raft_sim::{Packet, World};
 
 use super::passages::watch_script;
@@ -17,6 +16,7 @@ use super::viewer::{Viewing, watch};
 use super::{at_stop, examples, library, unnarrated, unnarrated_at_stop, watch_after};
 use crate::authoring::played;
 use crate::controls::Controls;
+use crate::picture::layout::texts;
 
 /// S3 misses x=1, and then asks S2 for its vote.
 const LAGGING_CANDIDATE: &str = "at 0 ms: isolate S3\n  write x=1 by c1 to S1\n\
@@ -26,7 +26,7 @@ const LAGGING_CANDIDATE: &str = "at 0 ms: isolate S3\n  write x=1 by c1 to S1\n\
 fn comparisons(viewing: &Viewing) -> Vec<(String, String)> {
     let mut found = Vec::new();
     for line in &viewing.lines {
-        let shown = line.scenes.iter().flat_map(|scene| scene.staging.shown_comparisons());
+        let shown = line.scenes.iter().filter_map(|scene| scene.staging.comparison);
         for (comparison, _) in shown.filter(|(_, phase)| matches!(phase, Phase::Held(_))) {
             let told = (line.english(), in_words(&comparison));
             if !found.contains(&told) {
@@ -42,41 +42,32 @@ fn results(viewing: &Viewing) -> Vec<String> {
 }
 
 fn in_words(comparison: &Comparison) -> String {
-    let [formula, _] = comparison.formula();
-    let [formula, conclusion] = [formula, comparison.conclusion()].map(|text| text.text(Lang::En));
-    format!("S{}: {formula}, {conclusion}", comparison.receiver)
+    let [theirs, mine] = comparison.sides().map(|side| side.value[0].text(Lang::En));
+    let result = comparison.result().text(Lang::En);
+    format!(
+        "S{}: {theirs} {} {mine}, {result}",
+        comparison.receiver,
+        comparison.sign()
+    )
 }
 
 #[test]
-fn a_request_is_carried_then_held_and_only_then_answered() {
+fn a_close_up_ends_before_its_reply_leaves() {
     let viewing = watch_script(&format!(
         "{LAGGING_CANDIDATE}  narrate: S2 refuses.\n+20 ms: say: Done."
     ));
-    assert_eq!(results(&viewing), ["S2: 1 < 2 entries, shorter"]);
+    assert_eq!(results(&viewing), ["S2: 1 entry < 2 entries, shorter: no vote"]);
 
     let mut stages = Vec::new();
     for scene in viewing.lines.iter().flat_map(|line| &line.scenes) {
-        let has = |kind| {
-            scene
-                .messages
-                .iter()
-                .any(|message| message.kind == kind && (message.from == 2 || message.to == 2))
-        };
-        let phase = scene
-            .staging
-            .comparisons
-            .first()
-            .map(|(_, phase)| std::mem::discriminant(phase));
-        stages.extend(phase.map(|phase| (phase, has(MessageKind::VoteRequest), has(MessageKind::VoteDenied))));
+        let has_reply = scene
+            .messages
+            .iter()
+            .any(|message| message.kind == MessageKind::VoteDenied);
+        stages.push((scene.staging.close_up().is_some(), has_reply));
     }
-    stages.retain(|&(_, has_request, has_reply)| has_request || has_reply);
     stages.dedup();
-    let [carried, held, decided] = [Phase::Carried, Phase::Held(Share::WHOLE), Phase::Decided(Share::WHOLE)]
-        .map(|phase| std::mem::discriminant(&phase));
-    assert_eq!(
-        stages,
-        [(carried, true, false), (held, true, false), (decided, false, true)]
-    );
+    assert_eq!(stages[..3], [(false, false), (true, false), (false, true)]);
 }
 
 #[test]
@@ -84,7 +75,7 @@ fn written_and_generated_lines_show_the_same_check() {
     for mut session in [at_stop("log-up-to-date", 0), unnarrated_at_stop("log-up-to-date", 0)] {
         assert_eq!(
             results(&watch_after(&mut session, Action::NextStop)),
-            ["S2: 1 < 2 entries, ignored"]
+            ["S2: 1 entry < 2 entries, shorter: votes anyway"]
         );
     }
 }
@@ -93,14 +84,32 @@ fn written_and_generated_lines_show_the_same_check() {
 fn a_repair_and_a_missing_rule_are_seen() {
     let repair = results(&watch_after(&mut at_stop("commit-own-term-only", 2), Action::NextStop));
     for expected in [
-        "S3: term 2 > term 1, newer",
-        "S2: term 2 ≠ term 1, no match",
-        "S2: term 1 = term 1, match",
+        "S3: term 2 > term 1, newer: votes",
+        "S2: term 2 ≠ term 1, no match: rejected",
+        "S2: term 2 ≠ term 1, conflict: replaced",
     ] {
         assert!(repair.iter().any(|result| result == expected), "{repair:?}");
     }
     let unchecked = results(&watch_after(&mut at_stop("check-previous-entry", 0), Action::NextStop));
-    assert_eq!(unchecked.last().unwrap(), "S1: term 2 ≠ term 1, ignored");
+    assert_eq!(
+        unchecked.last().unwrap(),
+        "S1: term 2 ≠ term 1, no match: accepted anyway"
+    );
+    let stop = library(Lang::En).find("bound-commit-by-match").unwrap().stops.len() - 2;
+    let too_far = results(&watch_after(
+        &mut at_stop("bound-commit-by-match", stop),
+        Action::NextStop,
+    ));
+    assert_eq!(
+        too_far.last().unwrap(),
+        "S3: up to 3 > up to 2, unchecked: commits anyway"
+    );
+}
+
+#[test]
+fn a_deletion_is_preceded_by_its_conflict() {
+    let repair = results(&watch_after(&mut at_stop("divergence-and-repair", 0), Action::NextStop));
+    assert_eq!(repair, ["S1: term 2 ≠ term 1, conflict: replaced"]);
 }
 
 #[test]
@@ -111,18 +120,18 @@ fn of_several_rejections_a_line_shows_the_one_on_the_entry_that_it_names() {
     };
     let (line, result) = comparisons(&watch_after(&mut Session::new(1), open)).pop().unwrap();
     assert!(line.contains("entry 3"), "{line}");
-    assert_eq!(result, "S1: term 3 ≠ term 1, no match");
+    assert_eq!(result, "S1: term 3 ≠ term 1, no match: rejected");
 }
 
 #[test]
-fn routine_traffic_carries_nothing() {
+fn routine_traffic_is_not_compared() {
     let viewing = watch_script(
         "at 0 ms: write x=1 by c1 to S1\nwhen everybody has x=1\n\
          narrate: S1, S2 and S3 store it.\n  crash S1\n  time out S2\n\
          when S2 leads\n  narrate: S3 votes for S2.\n+50 ms: say: Done.",
     );
     let mut scenes = viewing.lines.iter().flat_map(|line| &line.scenes);
-    assert!(scenes.all(|scene| scene.staging.comparisons.is_empty()));
+    assert!(scenes.all(|scene| scene.staging.comparison.is_none()));
 }
 
 #[test]
@@ -148,7 +157,7 @@ fn free_play_compares_only_the_clicked_message() {
     let mut session = at_stop("log-up-to-date", 0);
     session.update(Action::Toggle { server: 1 });
     session.update(Action::Pause);
-    assert_eq!(session.scene().staging.comparisons, []);
+    assert_eq!(session.scene().staging.comparison, None);
 
     let is_request = |message: &&_| {
         matches!(
@@ -162,16 +171,18 @@ fn free_play_compares_only_the_clicked_message() {
     };
     let request = session.scene().messages.iter().rfind(is_request).unwrap().clone();
     session.update(Action::Select(Selection::Message(request.id)));
-    let (comparison, phase) = session.scene().staging.comparison_at(2).unwrap();
+    let (comparison, phase) = session.scene().staging.comparison.unwrap();
     assert_eq!((comparison.message, phase), (request.id, Phase::Previewed));
+    let scene = session.scene();
+    assert_eq!(
+        faults_of_close_up(&scene, Layers::DEFAULT, Lang::En, session.now_us()),
+        [""; 0]
+    );
 
     session.seek_to_us(request.arrives_us + 1_000);
-    assert_eq!(
-        session.scene().staging.comparisons,
-        [(comparison, Phase::Decided(Share::WHOLE))]
-    );
+    assert_eq!(session.scene().staging.comparison, Some((comparison, Phase::Decided)));
     session.update(Action::Select(Selection::Nothing));
-    assert_eq!(session.scene().staging.comparisons, []);
+    assert_eq!(session.scene().staging.comparison, None);
 }
 
 #[test]
@@ -188,26 +199,20 @@ fn every_comparison_is_true_and_clear_of_other_text() {
                 example: Rc::clone(&example),
                 stop: 0,
             });
-            let mut seen = Vec::new();
             for _ in &example.stops {
-                let find_new = |scene: &Scene, seen: &[(u64, Phase)]| {
-                    let is_settled = |phase| [Phase::Held(Share::WHOLE), Phase::Decided(Share::WHOLE)].contains(&phase);
-                    let mut shown = scene.staging.shown_comparisons();
-                    shown.find(|&(comparison, phase)| is_settled(phase) && !seen.contains(&(comparison.message, phase)))
-                };
                 while session.is_playing() {
-                    watch(&mut session, |scene, _| find_new(scene, &seen).is_some());
+                    watch(&mut session, |scene, _| is_whole(scene));
                     let scene = session.scene();
-                    let Some((comparison, phase)) = find_new(&scene, &seen) else {
+                    let Some((comparison, _)) = scene.staging.close_up() else {
                         continue;
                     };
-                    seen.push((comparison.message, phase));
-                    if matches!(phase, Phase::Held(_)) {
-                        assert!(is_true(&comparison, session.world()), "{}: {comparison:?}", example.id);
-                        count += 1;
-                    }
-                    let found = collisions(&layers.ring_of(&scene), layers, lang, session.now_us());
+                    assert!(is_true(&comparison, session.world()), "{}: {comparison:?}", example.id);
+                    count += 1;
+                    let found = faults_of_close_up(&layers.ring_of(&scene), layers, lang, session.now_us());
                     problems.extend(found.iter().map(|what| format!("{} {lang:?}: {what}", example.id)));
+
+                    let seconds = watch(&mut session, |scene, _| !is_whole(scene)).seconds;
+                    assert!(seconds >= 1.5, "{}: {comparison:?} stays {seconds} s", example.id);
                 }
                 session.update(Action::NextStop);
             }
@@ -215,6 +220,10 @@ fn every_comparison_is_true_and_clear_of_other_text() {
     }
     assert!(count > 100, "{count}");
     assert!(problems.is_empty(), "{problems:#?}");
+}
+
+fn is_whole(scene: &Scene) -> bool {
+    matches!(scene.staging.comparison, Some((_, Phase::Held(Share::WHOLE))))
 }
 
 /// Holds a comparison against the world in which its message is about to arrive.
@@ -234,8 +243,24 @@ fn is_true(comparison: &Comparison, world: &World) -> bool {
             let own = node.log().term_at(theirs.index).map(|term| term.0);
             theirs == request.previous && mine == own && passes == (own == Some(theirs.term.0))
         }
-        (Check::Vote { given_to, term }, Body::RequestVote { .. }) => {
-            node.voted_for() == Some(NodeId(given_to)) && term == message.term.0 && !passes
+        (Check::Conflict { theirs, mine }, body) => {
+            let is_sent = match body {
+                Body::AppendEntries(request) => {
+                    let nth = (theirs.index.0 - request.previous.index.0 - 1) as usize;
+                    request.entries[nth].term == theirs.term
+                }
+                Body::InstallSnapshot(chunk) => chunk.last == theirs,
+                _ => false,
+            };
+            let conflicts = comparison.verdict == Verdict::Fails;
+            is_sent && node.log().term_at(theirs.index) == Some(Term(mine)) && conflicts == (theirs.term.0 != mine)
+        }
+        (Check::Commit { theirs, checked }, Body::AppendEntries(request)) => {
+            let last = request.previous.index.0 + request.entries.len() as u64;
+            (theirs, checked) == (request.commit.0, last) && theirs > checked && !passes
+        }
+        (Check::Vote { given_to }, Body::RequestVote { .. }) => {
+            node.voted_for() == Some(NodeId(given_to)) && node.current_term() == message.term && !passes
         }
         (Check::Terms { theirs, mine }, _) => {
             (theirs, mine) == (message.term.0, node.current_term().0) && theirs < mine
@@ -244,35 +269,33 @@ fn is_true(comparison: &Comparison, world: &World) -> bool {
     }
 }
 
-/// The texts outside of messages that overlap or leave the frame, on a laptop, in an article and on a phone.
-fn collisions(scene: &Scene, layers: Layers, lang: Lang, now_us: u64) -> Vec<String> {
-    let mut found = Vec::new();
+/// What is wrong with the close-up on a laptop, in an article and on a phone.
+fn faults_of_close_up(scene: &Scene, layers: Layers, lang: Lang, now_us: u64) -> Vec<String> {
+    let mut faults = Vec::new();
     for size in [(838.0, 453.0), (670.0, 344.0), (382.0, 316.0)] {
         let picture = Picture::new(scene, size, layers, lang);
-        let titles = scene.servers.iter().flat_map(|server| picture.title(server));
-        let mut labels = Vec::new();
-        for shape in titles {
-            if let Shape::Label(label) = shape {
-                labels.push((label.bounds(), label.text));
-            }
+        let ring = &picture.ring;
+        let Some(CloseUp { area, .. }) = picture.close_up(scene, Clock::at(now_us)) else {
+            faults.push(format!("no room at a width of {}", size.0));
+            continue;
+        };
+        if ring.frame.overhang(area) > 0.0 || ring.seats.iter().any(|seat| area.distance(seat.center) < ring.reach) {
+            faults.push(format!("it covers a server or the edge at a width of {}", size.0));
         }
-        for mark in picture.marks(scene, Clock::at(now_us)) {
-            if let Mark::Stamp {
-                glyph: Glyph::Text { text, font, .. },
-                at,
-                message: None,
-                ..
-            } = mark
-            {
-                labels.push((Rect::around(at, font.width(&text), font.size()), text));
-            }
+        let words = texts(&picture, scene, &picture.marks(scene, Clock::at(now_us)));
+        let outcome = scene.staging.comparison.unwrap().0.outcome().text(lang);
+        let result = words
+            .iter()
+            .rfind(|word| word.text.ends_with(&outcome) && area.overhang(word.bounds) == 0.0);
+        if result.is_none_or(|result| result.bounds.height + 1.0 < ring.metrics().name.size()) {
+            faults.push(format!("the result is missing or small at a width of {}", size.0));
         }
-        for (nth, (bounds, text)) in labels.iter().enumerate() {
-            let overlaps = labels[..nth].iter().any(|(other, _)| other.overlap(*bounds) > 1.0);
-            if overlaps || picture.ring.frame.overhang(*bounds) > 0.0 {
-                found.push(format!("“{text}” at a width of {}", size.0));
+        for (nth, word) in words.iter().enumerate().filter(|(_, word)| word.bounds.overlaps(area)) {
+            let is_cut = area.overhang(word.bounds) > 0.0 || word.message.is_some();
+            if is_cut || words[..nth].iter().any(|other| other.bounds.overlaps(word.bounds)) {
+                faults.push(format!("“{}” is covered at a width of {}", word.text, size.0));
             }
         }
     }
-    found
+    faults
 }

@@ -218,7 +218,7 @@ fn a_line_about_everybody_covers_every_copy() {
     assert!(
         [2, 3]
             .iter()
-            .all(|&id| first.pointed_at().contains(&Target::Server(id)))
+            .all(|&id| first.focus().unwrap().targets.has(Target::Server(id)))
     );
 }
 

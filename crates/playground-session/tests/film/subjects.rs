@@ -1,8 +1,8 @@
-//! What a line names is in the picture, and everything else recedes.
+//! What a line names is in the picture, and the other tallies, notes and clients recede.
 
 use std::rc::Rc;
 
-use playground_session::model::{Highlight, Layer, Layers, Membership, Scene, Selection, Share};
+use playground_session::model::{Highlight, Layer, Layers, Membership, Scene, Selection, Share, Target};
 use playground_session::palette::Theme;
 use playground_session::picture::svg::Colors;
 use playground_session::picture::{Arrangement, Clock, Mark, Picture, Shape, Still};
@@ -59,19 +59,19 @@ fn shows(viewing: &Viewing, line: usize, wanted: &str) -> bool {
 }
 
 #[test]
-fn other_entries_fade_under_a_line_but_not_on_paper() {
+fn an_idle_client_fades_under_a_line_but_entries_do_not() {
     let viewing = watch_script(
-        "at 0 ms: write x=1 by c1 to S1\nwhen everybody has x=1\n  narrate: First x=1.\n  write y=2 by c1 to S1\n\
+        "at 0 ms: write x=1 by c1 to S1\nwhen everybody has x=1\n  narrate: First x=1.\n  write y=2 by c2 to S1\n\
          when everybody logged y=2\n  narrate: S1 copies y=2.\n+50 ms: say: Done.",
     );
     let scene = at_rest(&viewing, 1);
     let shown = texts(scene, Layers::DEFAULT, u64::MAX / 2);
-    assert_eq!(opacities(&shown, "y=2"), [1.0; 3]);
-    let faded = opacities(&shown, "x=1");
-    assert!(
-        faded.len() == 3 && faded.iter().all(|&opacity| opacity < 0.5),
-        "{faded:?}"
-    );
+    for write in ["x=1", "y=2"] {
+        assert_eq!(opacities(&shown, write), [1.0; 3]);
+    }
+    assert_eq!(opacities(&shown, "client C2"), [1.0]);
+    let faded = opacities(&shown, "client C1");
+    assert!(faded[0] < 0.5, "{faded:?}");
 
     let still = Still {
         size: LAPTOP,
@@ -85,6 +85,18 @@ fn other_entries_fade_under_a_line_but_not_on_paper() {
     };
     let faded_group = format!("opacity=\"{}\"", faded[0]);
     assert!(!still.draw(scene, u64::MAX / 2).to_string().contains(&faded_group));
+}
+
+#[test]
+fn a_line_about_most_servers_highlights_one_and_no_empty_cell() {
+    let viewing = watch_script(
+        "at 0 ms: reboot S1; time out S1\n  narrate: S1 starts over.\n\
+         when S2 granted S1 and S3 granted S1\n  narrate: S2 and S3 vote for S1.\n\
+         when S1 leads\n  narrate: S1 appends entry 2.\n+1 ms: say: Done.",
+    );
+    assert_eq!(at_rest(&viewing, 1).pointed_at(), [Target::Server(1)]);
+    let own_copy = Target::Entry { server: 1, index: 2 };
+    assert_eq!(at_rest(&viewing, 2).pointed_at(), [Target::Server(1), own_copy]);
 }
 
 #[test]

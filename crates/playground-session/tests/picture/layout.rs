@@ -122,18 +122,25 @@ fn chinese_labels_are_clear_at_every_stop() {
 }
 
 /// Every text in the picture, with the message that it belongs to.
-fn texts(picture: &Picture, scene: &Scene, marks: &[Mark]) -> Vec<Word> {
+pub(crate) fn texts(picture: &Picture, scene: &Scene, marks: &[Mark]) -> Vec<Word> {
     let mut words = labels_in(picture.barriers(&scene.links), Point::ORIGIN, None);
     words.extend(labels_in(picture.empty_seats(), Point::ORIGIN, None));
-    for mark in marks {
-        if let Mark::Stamp { glyph, at, message, .. } = mark {
-            words.extend(labels_in(glyph.shapes(), *at, *message));
-        }
-    }
+    words.extend(stamped_texts(marks));
     for server in scene.servers.iter() {
         let center = picture.ring.center(server.id);
         words.extend(labels_in(picture.server_face(server), center, None));
         words.extend(labels_in(picture.title(server), Point::ORIGIN, None));
+    }
+    words
+}
+
+/// The texts on the canvas.
+pub(crate) fn stamped_texts(marks: &[Mark]) -> Vec<Word> {
+    let mut words = Vec::new();
+    for mark in marks {
+        if let Mark::Stamp { glyph, at, message, .. } = mark {
+            words.extend(labels_in(glyph.shapes(), *at, *message));
+        }
     }
     words
 }

@@ -4,7 +4,7 @@ mod composition;
 mod content;
 mod figures;
 mod key;
-mod layout;
+pub(crate) mod layout;
 mod table;
 
 use std::rc::Rc;
@@ -23,11 +23,11 @@ const CENTER_ABOVE_BASELINE: f64 = 0.35;
 
 /// A text in a picture.
 #[derive(Clone, Debug)]
-struct Word {
-    text: String,
-    bounds: Rect,
+pub(crate) struct Word {
+    pub(crate) text: String,
+    pub(crate) bounds: Rect,
     /// The message in flight that it belongs to.
-    message: Option<u64>,
+    pub(crate) message: Option<u64>,
 }
 
 /// The settings for a still picture of the ring of servers, in the light theme.

@@ -60,7 +60,7 @@ fn legend_explains_a_write_and_a_partition() {
     assert!(ring.contains(&Sign::Client));
     assert!(!ring.contains(&Sign::LinkSetAlone));
 
-    let usual = [Sign::Committed, Sign::CommitIndex, Sign::NoOp];
+    let usual = [Sign::Committed, Sign::CommitIndex, Sign::NoOp { is_quiet: true }];
     assert!(usual.iter().all(|sign| logs.contains(sign)), "{logs:?}");
     assert!(!logs.contains(&Sign::Copy));
     assert!(!logs.contains(&Sign::InSnapshot));

@@ -60,7 +60,12 @@ pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Lay
     rank(&mut meant, focus, footage);
     if !has_named_receivers && let Some(&&first) = meant.first() {
         // One receiver stands for all. Only a repair has several stages.
-        let is_stage = |decision: &Decision| matches!(decision.comparison.check, Check::PreviousEntry { .. });
+        let is_stage = |decision: &Decision| {
+            matches!(
+                decision.comparison.check,
+                Check::PreviousEntry { .. } | Check::Conflict { .. }
+            )
+        };
         meant.retain(|&other| {
             *other == first
                 || (is_stage(&first) && is_stage(other) && other.comparison.receiver == first.comparison.receiver)
@@ -106,7 +111,9 @@ fn involves(focus: &Focus, decision: &Decision, own: &[&Happening]) -> bool {
         Interest::IfTold | Interest::Routine => false,
     };
     let is_between_named = match comparison.check {
-        Check::Vote { .. } | Check::PreviousEntry { .. } => names_sender && begins_with_receiver,
+        Check::Vote { .. } | Check::PreviousEntry { .. } | Check::Conflict { .. } | Check::Commit { .. } => {
+            names_sender && begins_with_receiver
+        }
         Check::LastTerms { .. } | Check::Lengths { .. } | Check::Terms { .. } => names_sender && names_receiver,
     };
     let is_cause = own.is_empty() || own.iter().any(|happening| leads_to(decision, happening));
@@ -130,7 +137,9 @@ fn leads_to(decision: &Decision, happening: &Happening) -> bool {
         (What::Campaigns { .. } | What::AsksForPreVotes, _) => is_by_sender && is_about_vote,
         (What::StepsDown { .. } | What::AdoptsTerm { .. }, Check::Terms { .. }) => is_by_sender,
         (What::GoesBack { .. } | What::SendsSnapshot, Check::PreviousEntry { .. }) => is_by_sender,
-        (What::Appends(_) | What::Overwrites | What::Applies, Check::PreviousEntry { .. }) => is_by_receiver,
+        (What::Appends(_) | What::Overwrites | What::Applies, Check::PreviousEntry { .. } | Check::Conflict { .. }) => {
+            is_by_receiver
+        }
         _ => false,
     }
 }

@@ -9,7 +9,7 @@ use playground_text::{Locale, beats as words};
 use playground_view::explain::happening::{Happening, Weight};
 use raft_sim::{Config, Instant, Moment};
 
-use super::{Draft, FLIGHT_GLANCES_MAX, just_before, lead_us, sent_until_us};
+use super::{Draft, FLIGHT_GLANCES_MAX, just_before, lead_us, protagonist, sent_until_us};
 use crate::director::cue::Footage;
 use crate::director::flights;
 
@@ -51,6 +51,7 @@ pub(super) fn drafts(footage: &Footage, narration: &[Narration], stop: Moment, l
             text: words::verbatim(&prose::plain(&line.text, locale.names)),
             focus: Focus {
                 targets: named_targets(&line.text, own, locale).into_iter().collect(),
+                protagonist: None,
                 messages: None,
                 context: None,
             },
@@ -147,6 +148,17 @@ fn add_happenings(draft: &mut Draft, shares: &[&Happening], footage: &Footage, l
         .chain(shares.iter().copied())
         .collect();
     draft.moments = meant.iter().map(|happening| happening.moment).collect();
+    // A condition such as "S1 granted S2 and S3 granted S2" comes true with its last part, but the line is about all.
+    let is_like_meant = |earlier: &&Happening| {
+        earlier.who.iter().all(|&who| draft.focus.names(who)) && meant.iter().any(|own| own.can_join(earlier))
+    };
+    let recent = footage.happenings_between(footage.moment_at(draft.lead_us), draft.last);
+    let acting: Vec<&Happening> = meant
+        .iter()
+        .copied()
+        .chain(recent.iter().filter(is_like_meant))
+        .collect();
+    draft.focus.protagonist = protagonist(&acting);
     draft.focus.messages = (!meant.is_empty()).then(|| flights::related(&footage.flights, &meant).into());
 
     let of_happenings = meant.iter().flat_map(|happening| happening.targets());

@@ -1,5 +1,4 @@
-//! Times the comparisons under a passage's lines. The picture waits before each decision, while the entry that the
-//! message names moves to the receiver's log and the result appears.
+//! Times the comparisons under a passage's lines. The picture waits before each decision, while the close-up is shown.
 
 use playground_model::{Comparison, Phase, Share};
 use playground_picture::layout::share;
@@ -7,9 +6,9 @@ use playground_picture::layout::share;
 use super::Film;
 
 /// How long the picture waits before a decision.
-pub(in crate::director) const COMPARISON_US: u64 = 1_400_000;
-/// How long an entry takes to move to the log, and replaced entries take to leave it.
-const SLIDE_US: u64 = 450_000;
+pub(in crate::director) const COMPARISON_US: u64 = 1_800_000;
+/// How long the close-up takes to fade in.
+const FADE_US: u64 = 250_000;
 
 #[derive(Clone, Debug)]
 pub(super) struct TimedComparison {
@@ -21,17 +20,15 @@ pub(super) struct TimedComparison {
 
 impl TimedComparison {
     pub(super) fn at(&self, real_us: u64) -> Option<(Comparison, Phase)> {
-        let slide = |from_us| Share::new(share(real_us, from_us, from_us + SLIDE_US));
-        let phase = if real_us >= self.until_us {
-            return None;
-        } else if real_us >= self.decided_us {
-            Phase::Decided(slide(self.decided_us))
-        } else if real_us >= self.held_us() {
-            Phase::Held(slide(self.held_us()))
+        let held_us = self.held_us();
+        let phase = if real_us >= self.decided_us {
+            Phase::Decided
         } else {
-            Phase::Carried
+            Phase::Held(Share::new(share(real_us, held_us, held_us + FADE_US)))
         };
-        Some((self.comparison, phase))
+        (held_us..self.until_us)
+            .contains(&real_us)
+            .then_some((self.comparison, phase))
     }
 
     fn held_us(&self) -> u64 {
@@ -40,7 +37,7 @@ impl TimedComparison {
 }
 
 impl Film {
-    /// A comparison stays while it is true, until the picture moves on from its line or its receiver makes another.
+    /// A comparison stays while it is true, until the picture moves on from its line or the next one begins.
     pub(super) fn timed_comparisons(&self) -> Vec<TimedComparison> {
         let mut timed: Vec<TimedComparison> = Vec::new();
         for line in &self.lines {
@@ -53,10 +50,8 @@ impl Film {
                     decided_us: self.real_us_at(decision.moment),
                     until_us: outdated.map_or(end_us, |moment| self.real_us_at(moment)),
                 };
-                for earlier in &mut timed {
-                    if earlier.comparison.receiver == next.comparison.receiver {
-                        earlier.until_us = earlier.until_us.min(next.held_us());
-                    }
+                if let Some(last) = timed.last_mut() {
+                    last.until_us = last.until_us.min(next.held_us());
                 }
                 timed.push(next);
             }

@@ -207,9 +207,10 @@ impl Beat {
         self.event.at.since_us(self.from.at) < glance_us
     }
 
-    /// How long the picture waits for the comparisons under this line.
+    /// How much of the wait for this line's comparisons is left for reading the line. A close-up has words too.
     pub(in crate::director) fn comparing_us(&self) -> u64 {
-        self.decisions.len() as u64 * COMPARISON_US
+        const CLOSE_UP_READING_US: u64 = 500_000;
+        self.decisions.len() as u64 * (COMPARISON_US - CLOSE_UP_READING_US)
     }
 }
 
