@@ -238,6 +238,7 @@ crate::texts! {
 
     rule_is_off(clause: Text) = "With the rule off, {clause}.", "规则已关闭，{clause}。";
     wins_short(who: List) = "{who} wins without a real majority", "{who} 没有真正过半也当选了";
+    wins_by_old_members(who: List) = "{who} wins under the old configuration", "{who} 按旧配置当选了";
     commits_short(who: List) = "{who} commits without a real majority", "{who} 没有真正过半也提交了";
     trusts_minority(who: List) = "{who} does without a real majority", "{who} 不再需要真正的多数派";
     votes_twice(who: List) = "{who} {who|casts|cast} a second vote in this term", "{who} 在本任期又投了一票";

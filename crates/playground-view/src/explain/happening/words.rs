@@ -190,9 +190,8 @@ fn misdeed(rule: Rule, deed: Deed, who: Vec<Text>, whom: Vec<Text>) -> Text {
     let clause = match (rule, deed) {
         (PersistVote, _) => return words::votes_unsaved(who, whom),
         (MatchVoteTerm, Deed::Wins) => words::wins_by_old_vote,
-        (Majority | OverlappingMajorities | OnlyVotersCount | ConfigurationWhenAppended, Deed::Wins) => {
-            words::wins_short
-        }
+        (ConfigurationWhenAppended, Deed::Wins) => words::wins_by_old_members,
+        (Majority | OverlappingMajorities | OnlyVotersCount, Deed::Wins) => words::wins_short,
         (Majority | OverlappingMajorities | OnlyVotersCount, Deed::Commits) => words::commits_short,
         (Majority | OverlappingMajorities | OnlyVotersCount, _) => words::trusts_minority,
         (RecordOwnVote, Deed::Campaigns) => words::skips_own_vote,

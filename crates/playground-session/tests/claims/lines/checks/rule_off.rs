@@ -36,6 +36,13 @@ pub(super) const MISDEEDS: Table = &[
     ("wins_short", |oracle, fact| {
         wins(oracle, fact) && !has_majority(oracle, fact)
     }),
+    ("wins_by_old_members", |oracle, fact| {
+        let (cluster, server) = (&oracle.before, fact.who());
+        let mut uncommitted = cluster.commit_index(server).0 + 1..=cluster.last_position(server).index.0;
+        is_off(oracle, Rule::ConfigurationWhenAppended)
+            && wins(oracle, fact)
+            && uncommitted.any(|index| cluster.is_member_change(server, Index(index)))
+    }),
     ("commits_short", |oracle, fact| {
         let server = fact.who();
         let index = oracle.now.commit_index(server);
