@@ -103,7 +103,10 @@ impl Cluster {
             Payload::Configuration(members) => Some(Configuration::clone(members)),
             _ => None,
         });
-        let members = latest.unwrap_or_else(|| self.members(id));
+        Cluster::is_majority_of(&latest.unwrap_or_else(|| self.members(id)), agrees)
+    }
+
+    pub(crate) fn is_majority_of(members: &Configuration, agrees: impl Fn(NodeId) -> bool) -> bool {
         let is_majority = |group: &[NodeId]| 2 * group.iter().filter(|&&voter| agrees(voter)).count() > group.len();
         is_majority(members.voters()) && (!members.is_joint() || is_majority(members.outgoing()))
     }

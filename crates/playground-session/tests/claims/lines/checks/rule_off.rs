@@ -11,6 +11,7 @@ use super::clients::{serves_read, uses_lease};
 use super::elections::{gets_old_message, has_majority, hears, is_in_term, receives, refuses, times_out, votes, wins};
 use super::replication::{commits, deletes, goes_back, names_entries};
 use super::{Claim, Oracle, Table};
+use crate::claims::cluster::Cluster;
 
 pub(super) const VIOLATIONS: Table = &[
     ("second_leader", |oracle, fact| {
@@ -34,7 +35,9 @@ pub(super) const VIOLATIONS: Table = &[
 
 pub(super) const MISDEEDS: Table = &[
     ("wins_short", |oracle, fact| {
-        wins(oracle, fact) && !has_majority(oracle, fact)
+        // The tally shows the configuration that the server uses, which need not be the latest in its log.
+        let members = oracle.before.members(fact.who());
+        wins(oracle, fact) && !Cluster::is_majority_of(&members, |voter| oracle.had_vote(fact.who(), voter))
     }),
     ("wins_by_old_members", |oracle, fact| {
         let (cluster, server) = (&oracle.before, fact.who());
