@@ -131,6 +131,8 @@ pub struct Copies {
     /// How many votes elected the leader, but not whose. `None` in a trace.
     pub winning_votes: Option<Tally>,
     pub outlook: Outlook,
+    /// Whether the entry is from an earlier term, so that no number of copies commits it (§5.4.2).
+    pub needs_newer_entry: bool,
     /// Whether the leader cannot reach a majority.
     pub is_stranded: bool,
 }

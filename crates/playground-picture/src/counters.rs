@@ -149,12 +149,13 @@ impl Picture {
         }
         match groups {
             [old, new] => joint_note(old, new),
-            _ => Note::new(INK, self.count_wordings(entry, &groups[0])),
+            _ => Note::new(INK, self.count_wordings(entry, copies)),
         }
     }
 
     /// Says how many copies of an entry there are, from the longest wording to the shortest.
-    fn count_wordings(&self, entry: &str, group: &TallyGroup) -> Vec<Text> {
+    fn count_wordings(&self, entry: &str, copies: &Copies) -> Vec<Text> {
+        let group = &copies.tally.groups[0];
         let count = group.count();
         let needed = group.needed;
         if self.is_trace {
@@ -165,6 +166,7 @@ impl Picture {
         }
         match self.ring.detail {
             Detail::Compact | Detail::Small => vec![words::known_copies(count)],
+            _ if copies.needs_newer_entry => vec![words::known_copies_of(entry, count), words::known_copies(count)],
             Detail::Full | Detail::Mini => vec![
                 words::copies_of(entry, count, needed),
                 words::known_copies_and_needed(count, needed),

@@ -54,6 +54,7 @@ crate::texts! {
     copies_of(entry: &str, copies, needed) = "{entry}: knows of {copies} {copies|copy|copies}, needs {needed}",
         "{entry}：已确认 {copies} 份，需要 {needed} 份";
     known_copies_and_needed(copies, needed) = "knows of {copies} {copies|copy|copies}, needs {needed}", "已确认 {copies} 份，需要 {needed} 份";
+    known_copies_of(entry: &str, copies) = "{entry}: knows of {copies} {copies|copy|copies}", "{entry}：已确认 {copies} 份";
     known_copies(copies) = "knows of {copies} {copies|copy|copies}", "已确认 {copies} 份";
     saving_entry(entry: &str) = "{entry} not yet on disk", "{entry}尚未落盘";
     own_copy_does_not_count = "its own copy does not count", "自己的副本不计入";

@@ -8,7 +8,7 @@
 
 use playground_model::situation::Leader;
 use playground_model::{Copies, Effect, EffectKind, EntryState, Outlook, Tally, VoteState, label};
-use raft_core::{Configuration, Index, Node, NodeId, Payload};
+use raft_core::{Configuration, Index, Node, NodeId, Payload, Rule};
 use raft_sim::{Victory, World, kv};
 
 use super::majorities::{can_answer, electorate};
@@ -70,9 +70,10 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
     let mut tally = tally_copies(world, node, index, configuration)?;
 
     let entry = node.log().get(index);
+    let is_inherited = entry.is_some_and(|entry| entry.term < node.current_term());
     let outlook = if index <= node.commit_index() {
         Outlook::Committed
-    } else if tally.is_met() && entry.is_some_and(|entry| entry.term < node.current_term()) {
+    } else if tally.is_met() && is_inherited {
         // A majority is not enough to commit an entry from an earlier term (§5.4.2).
         Outlook::OldTerm
     } else {
@@ -103,6 +104,7 @@ fn copies_of(world: &World, leader: &Leader, index: Index, configuration: &Confi
         tally,
         winning_votes: world.server(node.id())?.victory().map(winning_votes),
         outlook,
+        needs_newer_entry: is_inherited && node.settings().rules.has(Rule::CommitOwnTermOnly),
         is_stranded,
     })
 }

@@ -158,6 +158,7 @@ fn count_copies(run: &PreparedRun, state: &State, id: u64) -> Option<Copies> {
     Some(Copies {
         leader: id,
         winning_votes: None,
+        needs_newer_entry: false,
         is_stranded: !reachable_voters(run, state, id).is_met(),
         index,
         entry: Some(entry_view(run, entry, EntryState::Unknown)),

@@ -27,6 +27,7 @@ pub(super) const PICTURE: Table = &[
     ("won_both", won_both),
     ("joint_in_full", joint_in_full),
     ("copies_of", copies_of),
+    ("known_copies_of", known_copies_of),
     ("saving_entry", saving_entry),
     ("own_copy_does_not_count", own_copy_does_not_count),
     ("committed", committed),
@@ -123,6 +124,13 @@ fn joint_in_full(oracle: &Oracle, claim: &Claim) -> Conditions {
 fn copies_of(oracle: &Oracle, claim: &Claim) -> Conditions {
     let tally_matches = oracle.now.copy_tally(claim.server()) == [claim.count("copies", "needed")];
     vec![tally_matches]
+}
+
+/// "x=1: knows of 2 copies", about an entry from an earlier term.
+fn known_copies_of(oracle: &Oracle, claim: &Claim) -> Conditions {
+    let tally = oracle.now.copy_tally(claim.server());
+    let counts = tally.iter().map(|count| count.agreeing);
+    vec![counts.eq([claim.number("copies")])]
 }
 
 /// "x=1 not yet on disk": no uncommitted entry is durable on this server yet.
