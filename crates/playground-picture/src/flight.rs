@@ -46,6 +46,8 @@ pub struct Flight<'a> {
     pub(super) paused_t: Option<f64>,
     /// How many more messages travel with this one, and are not drawn.
     pub(super) companions: u64,
+    /// Whether one of them has other words or colors.
+    pub(super) has_other_companion: bool,
 }
 
 impl Flight<'_> {
@@ -195,14 +197,19 @@ impl Flight<'_> {
         .chain(self.count_badge(now_us))
     }
 
-    /// "+2", on the top right corner.
+    /// "×3" for three messages that look alike, or else "+2", on the top right corner.
     fn count_badge(&self, now_us: u64) -> Option<Mark> {
         if self.companions == 0 {
             return None;
         }
+        let count = if self.has_other_companion {
+            format!("+{}", self.companions)
+        } else {
+            format!("×{}", self.companions + 1)
+        };
         let badge = Glyph::Pill(Pill {
             is_filled: true,
-            ..Pill::new(None, format!("+{}", self.companions), COUNT_FONT, self.color)
+            ..Pill::new(None, count, COUNT_FONT, self.color)
         });
         let bounds = self.glyph.bounds(self.at(now_us));
         let at = Point::new(bounds.right(), bounds.top - COUNT_FONT.size() / 2.0);

@@ -4,9 +4,9 @@
 //! first, because the route depends on its size. Where there is no room for text, the glyph is a *sign*: the same
 //! shape without its words.
 //!
-//! During playback, messages may overlap, and `piles` keeps their texts
-//! apart. A paused picture has to be readable, so `spacing` slides its messages along
-//! their routes to separate them. If that is not enough, one kind of message after another is reduced to signs.
+//! During playback, messages may overlap, and `piles` keeps their texts apart. A paused picture has to be readable, so
+//! `spacing` slides its messages along their routes to separate them. If that is not enough, one kind of message after
+//! another is reduced to signs.
 //!
 //! Routes also depend on the [`Barriers`].
 
@@ -57,7 +57,7 @@ impl Picture {
         if scene.playing || scene.focus().is_some() {
             let mut flights = self.build_flights(scene, &[], &barriers);
             let count = flights.len();
-            piles::bundle(&mut flights, clock.now_us);
+            piles::bundle(&mut flights, scene, clock.now_us);
             // Messages must not jump when a film waits for its reader, unless they have to separate.
             if scene.playing || flights.len() == count {
                 return flights;
@@ -65,7 +65,9 @@ impl Picture {
         }
 
         // Each round turns one more kind of message into signs, until no message with words covers text or is covered.
-        let labels = self.label_boxes(scene, labels);
+        let close_up = self.close_up_avoiding(scene, labels);
+        let mut labels = self.label_boxes(scene, labels);
+        labels.extend(close_up.map(|close_up| close_up.area));
         let mut sign_kinds = Vec::new();
         loop {
             let mut flights = self.build_flights(scene, &sign_kinds, &barriers);
@@ -161,6 +163,7 @@ impl Picture {
             color,
             paused_t: None,
             companions: 0,
+            has_other_companion: false,
         }
     }
 

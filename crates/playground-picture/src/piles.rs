@@ -2,6 +2,8 @@
 
 use std::mem::discriminant;
 
+use playground_model::{Scene, Selection};
+
 use super::flight::Flight;
 use crate::layout::Rect;
 
@@ -9,8 +11,9 @@ use crate::layout::Rect;
 const FADING_DEPTH: f64 = 4.0;
 
 /// Leaves out each message that touches an earlier one of its kind from the same sender or to the same receiver, and
-/// counts it with that one.
-pub(super) fn bundle(flights: &mut Vec<Flight>, now_us: u64) {
+/// counts it with that one. The selected message stays, and one that the line is about does not join one that recedes.
+pub(super) fn bundle(flights: &mut Vec<Flight>, scene: &Scene, now_us: u64) {
+    let is_in_focus = |flight: &Flight| scene.focus().is_none_or(|focus| focus.includes(flight.message));
     let mut kept: Vec<Flight> = Vec::with_capacity(flights.len());
     for flight in flights.drain(..) {
         let (from, to) = flight.message.ends();
@@ -22,16 +25,20 @@ pub(super) fn bundle(flights: &mut Vec<Flight>, now_us: u64) {
             is_on_same_way
                 && discriminant(&earlier.message.kind) == discriminant(&flight.message.kind)
                 && earlier.message.lost == flight.message.lost
+                && is_in_focus(earlier) == is_in_focus(&flight)
                 && !earlier.is_routine()
                 && earlier.bounds(now_us).overlaps(flight.bounds(now_us))
         };
-        let companion = if flight.is_routine() {
+        let companion = if flight.is_routine() || scene.selection == Selection::Message(flight.message.id) {
             None
         } else {
             kept.iter_mut().find(travels_with)
         };
         match companion {
-            Some(earlier) => earlier.companions += 1,
+            Some(earlier) => {
+                earlier.companions += 1;
+                earlier.has_other_companion |= earlier.glyph != flight.glyph;
+            }
             None => kept.push(flight),
         }
     }

@@ -12,8 +12,8 @@ use super::examples;
 use super::passages::watch_script;
 use crate::picture::layout::stamped_texts;
 
-/// The ring's area in a 680-pixel column and on a laptop.
-const SIZES: [(f64, f64); 2] = [(670.0, 344.0), (838.0, 453.0)];
+/// The ring's area in a 680-pixel column, on a laptop and on a phone.
+const SIZES: [(f64, f64); 3] = [(670.0, 344.0), (838.0, 453.0), (382.0, 316.0)];
 const FRAME_US: u64 = 200_000;
 /// The aim is 3%.
 const PERCENT_MAX: f64 = 4.0;
@@ -62,7 +62,12 @@ fn frames(example: &Rc<Example>, size: (f64, f64), lang: Lang) -> Vec<Option<Str
 #[ignore = "slow"]
 fn few_moving_frames_of_any_example_have_a_pile() {
     let mut problems = Vec::new();
-    for (lang, size) in [(Lang::En, SIZES[0]), (Lang::En, SIZES[1]), (Lang::Zh, SIZES[0])] {
+    for (lang, size) in [
+        (Lang::En, SIZES[0]),
+        (Lang::En, SIZES[1]),
+        (Lang::En, SIZES[2]),
+        (Lang::Zh, SIZES[0]),
+    ] {
         for example in examples(lang).filter(|example| !example.has_goals()) {
             let frames = frames(&example, size, lang);
             let piles: Vec<&String> = frames.iter().flatten().collect();
