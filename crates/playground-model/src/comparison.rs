@@ -16,6 +16,8 @@ pub struct Comparison {
     pub receiver: u64,
     pub check: Check,
     pub verdict: Verdict,
+    /// Whether the sender still has the term or the entry that its message names. A late message can outlive them.
+    pub is_sender_unchanged: bool,
 }
 
 /// `theirs` comes from the message, and `mine` from its receiver just before the arrival.
@@ -84,7 +86,8 @@ impl Comparison {
         if server == self.receiver {
             self.slot()
         } else {
-            self.named_index().filter(|_| server == self.sender)
+            self.named_index()
+                .filter(|_| server == self.sender && self.is_sender_unchanged)
         }
     }
 
@@ -114,6 +117,14 @@ impl Comparison {
 
     /// The message's side and the receiver's.
     pub fn sides(&self) -> [Side; 2] {
+        let [mut theirs, mine] = self.sides_by_owner();
+        if !self.is_sender_unchanged {
+            theirs.heading = [words::request_of(self.sender), words::request()];
+        }
+        [theirs, mine]
+    }
+
+    fn sides_by_owner(&self) -> [Side; 2] {
         let Comparison { sender, receiver, .. } = *self;
         match self.check {
             Check::LastTerms { theirs, mine } => [(sender, theirs), (receiver, mine)]
@@ -177,13 +188,24 @@ impl Comparison {
         words::result(self.finding(), self.outcome())
     }
 
+    /// The result without its sides. It points at the receiver, so it has to say who is "older" or "shorter".
+    pub fn result_alone(&self) -> Text {
+        match self.check {
+            Check::LastTerms { .. } | Check::Lengths { .. } | Check::Terms { .. } => {
+                words::result(words::of_sender(self.sender, self.finding()), self.outcome())
+            }
+            _ => self.result(),
+        }
+    }
+
     /// What the two sides mean for the message.
-    pub fn finding(&self) -> Text {
+    fn finding(&self) -> Text {
         match (self.check, self.verdict) {
             (Check::LastTerms { theirs, mine }, _) if theirs < mine => words::older(),
             (Check::LastTerms { .. }, _) => words::newer(),
             (Check::Lengths { theirs, mine }, _) => match theirs.index.cmp(&mine.index) {
                 Ordering::Less => words::shorter(),
+                Ordering::Equal if theirs < mine => words::as_long_but_older(),
                 Ordering::Equal => words::equal(),
                 Ordering::Greater if theirs < mine => words::longer_but_older(),
                 Ordering::Greater => words::longer(),
@@ -206,6 +228,7 @@ impl Comparison {
             (Check::Conflict { .. }, Verdict::IsIgnored) => words::deletes_anyway(),
             (Check::Conflict { .. }, _) => words::replaced(),
             (Check::Commit { .. }, _) => words::commits_anyway(),
+            (Check::Vote { .. }, Verdict::Fails) => words::rejected(),
             (_, Verdict::Passes) if self.kind == MessageKind::PreVoteRequest => words::would_vote(),
             (_, Verdict::Passes) if is_about_vote => words::votes(),
             (_, Verdict::Fails) if is_about_vote => words::no_vote(),

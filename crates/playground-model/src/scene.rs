@@ -251,9 +251,6 @@ impl Scene {
 
     /// What the subtitle or the current caption points at. In the tour, the servers depend on what the user has done.
     pub fn pointed_at(&self) -> Vec<Target> {
-        if let Some((comparison, _)) = self.staging.comparison {
-            return comparison.targets().collect();
-        }
         if let Some(focus) = self.focus() {
             return self.highlighted_by(focus);
         }
@@ -265,22 +262,24 @@ impl Scene {
         targets
     }
 
-    /// A line has one focus. It highlights no empty cell, and of most of the cluster only the protagonist.
+    /// A line has one focus. It highlights no empty cell, and of most of the cluster only the protagonist, or a pair
+    /// that acts together.
     fn highlighted_by(&self, focus: &Focus) -> Vec<Target> {
         let named = self
             .servers
             .iter()
             .filter(|server| focus.targets.has(Target::Server(server.id)));
-        let names_most = 2 * named.count() > self.servers.len();
+        let count = named.count();
+        let names_most = 2 * count > self.servers.len() && (count > 2 || focus.protagonist.is_some());
         let copy = |row: &LogRow, index| {
             let server = row.server;
             (index <= row.last_index()).then_some(Target::Entry { server, index })
         };
-        let mut targets = Vec::new();
+        let mut targets = Vec::from_iter(focus.protagonist.filter(|_| names_most).map(Target::Server));
         for target in focus.targets.targets() {
             let mut rows = self.logs.iter();
             match target {
-                Target::Server(server) if names_most && focus.protagonist != Some(server) => {}
+                Target::Server(_) if names_most => {}
                 Target::Server(_) | Target::Client(_) => targets.push(target),
                 Target::Index(index) => targets.extend(rows.filter_map(|row| copy(row, index))),
                 Target::Entry { server, index } => {

@@ -10,8 +10,8 @@ use playground_text::trace;
 use crate::example::OpenExample;
 use crate::sequence_options::PictureKind;
 use crate::{
-    Cargo, Copies, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL, Outlook,
-    Role, Scene, Selection, ServerView,
+    Cargo, Comparison, Copies, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL,
+    Outlook, Role, Scene, Selection, ServerView,
 };
 
 impl Layers {
@@ -49,13 +49,10 @@ impl Layers {
         for (message, _) in &mut staging.messages {
             *message = visible_message(message, scene);
         }
-        // A film has no comparisons on the way to a question, but the reader can click a message there.
-        let is_clicked = matches!(scene.selection, Selection::Message(_));
-        let is_spoiler = scene.awaits_guess() || (is_clicked && scene.withholds_verdicts());
         staging
             .comparison
-            .take_if(|(comparison, _)| is_spoiler || !comparison.is_visible(layers));
-        let shown_comparison = staging.close_up().map(|(comparison, _)| comparison);
+            .take_if(|(comparison, _)| !layers.shows(comparison, scene));
+        let shown_comparison = self.close_up_in(scene);
         let visible_server = |server: &ServerView| ServerView {
             comparison: shown_comparison.filter(|comparison| comparison.receiver == server.id),
             ..layers.visible_server(server, scene)
@@ -68,6 +65,19 @@ impl Layers {
             requests: shown(&scene.requests),
             ..(**scene).clone()
         })
+    }
+
+    /// The comparison whose close-up these layers show.
+    pub fn close_up_in(self, scene: &Scene) -> Option<Comparison> {
+        let (comparison, _) = scene.staging.close_up()?;
+        self.for_scene(scene).shows(&comparison, scene).then_some(comparison)
+    }
+
+    fn shows(self, comparison: &Comparison, scene: &Scene) -> bool {
+        // A film has no comparisons on the way to a question, but the reader can click a message there.
+        let is_clicked = matches!(scene.selection, Selection::Message(_));
+        let is_spoiler = scene.awaits_guess() || (is_clicked && scene.withholds_verdicts());
+        !is_spoiler && comparison.is_visible(self)
     }
 
     /// A copy of a server with its note and its value added, and its hidden marks removed.

@@ -6,13 +6,15 @@
 //!         x older: no vote
 //! ```
 //!
-//! It takes the largest [`Form`] that has room. It may cover links and walls, but no server and no text.
+//! It takes the largest [`Form`] that has room. It may cover links, walls and the crosses of lost messages, but no
+//! server and no text.
 
 use playground_model::{Comparison, Phase, Scene, Side, Verdict};
 use playground_text::Text;
 
 use super::glyph::Glyph;
 use super::icon::Icon;
+use super::message_glyphs::lost_message;
 use super::shape::Pen;
 use super::{Clock, Mark, Picture};
 use crate::layout::{Font, Point, Rect};
@@ -79,7 +81,10 @@ impl Picture {
     /// Most `labels` are within the cards, but entries that have just been overwritten are not.
     pub(super) fn close_up_avoiding(&self, scene: &Scene, labels: &[Mark]) -> Option<CloseUp> {
         let (comparison, phase) = scene.staging.close_up()?;
-        let texts = self.label_boxes(scene, labels);
+        let lost = lost_message();
+        let mut labels = labels.to_vec();
+        labels.retain(|mark| !matches!(mark, Mark::Stamp { glyph, .. } if *glyph == lost));
+        let texts = self.label_boxes(scene, &labels);
         let receiver = self.ring.center(comparison.receiver);
         // A message that the reader has clicked must stay in sight on its whole way.
         let clicked = scene
@@ -124,7 +129,7 @@ impl Picture {
         let is_roomy = form.box_ems.is_some_and(|ems| ems > 2.0);
         let gap = em * if is_roomy { 0.5 } else { 0.25 };
 
-        let result = self.result_glyphs(comparison, font, form.shortened > 2);
+        let result = self.result_glyphs(comparison, font, form);
         let result_width = result.iter().map(|glyph| glyph.width() + gap).sum::<f64>() - gap;
         let (sides, sides_width, sides_height) = match form.box_ems {
             Some(ems) => self.design_sides(comparison, form, ems * em, gap),
@@ -206,14 +211,16 @@ impl Picture {
     }
 
     /// The result's icon and words. With a rule off, red and a cross would say that the message is refused.
-    fn result_glyphs(&self, comparison: &Comparison, font: Font, is_short: bool) -> Vec<Glyph> {
+    fn result_glyphs(&self, comparison: &Comparison, font: Font, form: Form) -> Vec<Glyph> {
         let (icon, color): (_, Shade) = match comparison.verdict {
             Verdict::Passes => (Some(Icon::Tick), GOOD),
             Verdict::Fails => (Some(Icon::Cross), BAD),
             Verdict::IsIgnored => (None, INK),
         };
-        let words = if is_short {
+        let words = if form.shortened > 2 {
             comparison.outcome()
+        } else if form.box_ems.is_none() {
+            comparison.result_alone()
         } else {
             comparison.result()
         };

@@ -15,9 +15,16 @@ const MARGIN: f64 = 2.6;
 const SERVER_MARGIN: f64 = 4.0;
 
 impl Picture {
-    /// Everything that the author and the current caption point at.
+    /// Everything that the author, the current caption and the close-up point at.
     pub fn pointed_at(&self, scene: &Scene) -> Highlight {
         let mut by_caption = scene.pointed_at();
+        if let Some(comparison) = self.layers.close_up_in(scene) {
+            // A close-up takes over a line's focus, but leaves a stop's `look at`.
+            if scene.focus().is_some() {
+                by_caption.clear();
+            }
+            by_caption.extend(comparison.targets());
+        }
         // The red ring around a server that broke a guarantee is emphasis enough.
         for server in scene
             .servers

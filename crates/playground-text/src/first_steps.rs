@@ -38,7 +38,7 @@ crate::texts! {
     retry(write: &str) = "Let the client try {write} again", "让客户端重试 {write}";
     resume = "Back to the lesson", "回到入门引导";
     term = "Terms number the elections; the latest one counts.", "任期就是选举的轮次，以最新的任期为准。";
-    no_op = "A blank entry is a no-op: each new leader adds one.", "没有内容的是空条目：每个新 Leader 都先写一个。";
+    no_op = "A blank entry is a no-op: each new leader adds one.", "空白的是空条目，新 Leader 上任时都会追加一条。";
     // What a step has shown.
     replaced(old, new) = "The cluster survived {old:name}’s crash, because a majority was left to elect {new:name}.",
         "{old:name} 宕机也不要紧：剩下的节点仍然过半，选出了 {new:name}。";

@@ -41,8 +41,8 @@ pub struct Arrival {
     last: Position,
     /// For an AppendEntries, the term of the receiver's entry at the previous index.
     term_at_previous: Option<Term>,
-    /// The first entry in the message for which the receiver has another, with that one's term. Without a conflict,
-    /// it is the last entry that both have.
+    /// The first entry that the message names and that conflicts with the receiver's, with that one's term. Without a
+    /// conflict, it is the last entry that both have.
     overlap: Option<(Position, Term)>,
 }
 
@@ -107,11 +107,24 @@ impl Arrival {
             receiver: self.message.to.0,
             check,
             verdict,
+            is_sender_unchanged: self.is_sender_unchanged(check, timeline.world()),
         };
         Some(Decision {
             comparison,
             moment: timeline.moment(),
             interest,
+        })
+    }
+
+    /// Whether the sender still has what its request says.
+    fn is_sender_unchanged(&self, check: Check, world: &World) -> bool {
+        world.node_of(self.message.from).is_some_and(|sender| match check {
+            Check::LastTerms { theirs, .. } | Check::Lengths { theirs, .. } => sender.log().last_position() == theirs,
+            Check::PreviousEntry { theirs, .. } | Check::Conflict { theirs, .. } => {
+                sender.log().term_at(theirs.index) == Some(theirs.term)
+            }
+            Check::Terms { theirs, .. } => sender.current_term().0 == theirs,
+            Check::Commit { .. } | Check::Vote { .. } => true,
         })
     }
 
@@ -264,13 +277,13 @@ impl Arrival {
 fn overlap(body: &Body<kv::Command>, log: &Log<kv::Command>) -> Option<(Position, Term)> {
     let named: Vec<Position> = match body {
         Body::AppendEntries(request) => {
-            let entries = (request.previous.index.0 + 1..).map(Index).zip(request.entries.iter());
-            entries
-                .map(|(index, entry)| Position {
-                    index,
-                    term: entry.term,
-                })
-                .collect()
+            let indexes = (request.previous.index.0 + 1..).map(Index);
+            let entries = indexes.zip(request.entries.iter()).map(|(index, entry)| Position {
+                index,
+                term: entry.term,
+            });
+            let previous = Some(request.previous).filter(|previous| previous.index.0 > 0);
+            previous.into_iter().chain(entries).collect()
         }
         Body::InstallSnapshot(chunk) => vec![chunk.last],
         _ => return None,

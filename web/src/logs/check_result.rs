@@ -25,7 +25,7 @@ pub(super) fn view(comparison: &Comparison, locale: Locale) -> Html {
             if comparison.slot().is_none() {
                 <span class="in-full">{ format!("{theirs} {} {mine}", comparison.sign()) }</span>
             }
-            <b class="in-full">{ sign }{ comparison.result().text(locale) }</b>
+            <b class="in-full">{ sign }{ comparison.result_alone().text(locale) }</b>
             <b class="in-short">{ sign }{ comparison.outcome().text(locale) }</b>
         </span>
     }

@@ -8,7 +8,7 @@ use raft_sim::{InFlight, Timeline};
 use super::Session;
 use crate::director::scout::{GLANCE_US, STEPS_MAX};
 
-/// The result stays for this much cluster time after the arrival, while the reply is on its way.
+/// The compared entries stay in view for this much cluster time after the arrival, while the reply is on its way.
 const RESULT_US: u64 = GLANCE_US;
 
 #[derive(Debug)]

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use playground_session::model::{
-    Check, Comparison, Layers, MessageKind, MessageView, Phase, Scene, Selection, Share, Verdict,
+    Check, Comparison, Layer, Layers, MessageKind, MessageView, Phase, Scene, Selection, Share, Target, Verdict,
 };
 use playground_session::picture::{Clock, CloseUp, Picture};
 use playground_session::session::{Action, Player, Session};
@@ -84,7 +84,7 @@ fn written_and_generated_lines_show_the_same_check() {
 fn a_repair_and_a_missing_rule_are_seen() {
     let repair = results(&watch_after(&mut at_stop("commit-own-term-only", 2), Action::NextStop));
     for expected in [
-        "S3: term 2 > term 1, newer: votes",
+        "S3: term 2 > term 1, newer: will vote",
         "S2: term 2 ≠ term 1, no match: rejected",
         "S2: term 2 ≠ term 1, conflict: replaced",
     ] {
@@ -104,6 +104,23 @@ fn a_repair_and_a_missing_rule_are_seen() {
         too_far.last().unwrap(),
         "S3: up to 3 > up to 2, unchecked: commits anyway"
     );
+}
+
+#[test]
+fn a_late_request_is_not_shown_as_its_senders_present_state() {
+    let viewing = watch_script(
+        "at 0 ms: delay the next entries from S1 to S2 by 200 ms\n  write x=1 by c1 to S1\n  time out S3\n\
+         when S2 rejected the term of S1\n  narrate: S2 rejects the old request.\n+1 ms: say: Done.",
+    );
+    let mut scenes = viewing.lines.iter().flat_map(|line| &line.scenes);
+    let (comparison, _) = scenes
+        .rfind(|scene| scene.staging.close_up().is_some())
+        .unwrap()
+        .staging
+        .close_up()
+        .unwrap();
+    let headings = comparison.sides().map(|side| side.heading[0].text(Lang::En));
+    assert_eq!(headings, ["S1’s request", "S2’s term"]);
 }
 
 #[test]
@@ -178,6 +195,12 @@ fn free_play_compares_only_the_clicked_message() {
         faults_of_close_up(&scene, Layers::DEFAULT, Lang::En, session.now_us()),
         [""; 0]
     );
+    let highlights_voter = |layers| {
+        let picture = Picture::new(&scene, (838.0, 453.0), layers, Lang::En);
+        picture.pointed_at(&scene).has(Target::Server(2))
+    };
+    let without = Layers::DEFAULT.with(Layer::NoComparisons);
+    assert_eq!([Layers::DEFAULT, without].map(highlights_voter), [true, false]);
 
     session.seek_to_us(request.arrives_us + 1_000);
     assert_eq!(session.scene().staging.comparison, Some((comparison, Phase::Decided)));

@@ -88,6 +88,12 @@ fn an_idle_client_fades_under_a_line_but_entries_do_not() {
 }
 
 #[test]
+fn a_line_about_two_of_three_servers_that_both_act_highlights_both() {
+    let viewing = watch_script("at 0 ms: time out S2; time out S3\n  narrate: S2 and S3 time out.\n+1 ms: say: Done.");
+    assert_eq!(at_rest(&viewing, 0).pointed_at(), [2, 3].map(Target::Server));
+}
+
+#[test]
 fn a_line_about_most_servers_highlights_one_and_no_empty_cell() {
     let viewing = watch_script(
         "at 0 ms: reboot S1; time out S1\n  narrate: S1 starts over.\n\
