@@ -12,6 +12,7 @@
 use playground_model::{Comparison, Phase, Scene, Side, Verdict};
 use playground_text::Text;
 
+use super::flight::Flight;
 use super::glyph::Glyph;
 use super::icon::Icon;
 use super::message_glyphs::lost_message;
@@ -75,11 +76,18 @@ pub struct CloseUp {
 impl Picture {
     /// The close-up, as [`Picture::marks`] draws it.
     pub fn close_up(&self, scene: &Scene, clock: Clock) -> Option<CloseUp> {
-        self.close_up_avoiding(scene, &self.label_marks(scene, clock))
+        let labels = self.label_marks(scene, clock);
+        self.close_up_avoiding(scene, &labels, &self.flights_avoiding(scene, &labels, clock), clock)
     }
 
     /// Most `labels` are within the cards, but entries that have just been overwritten are not.
-    pub(super) fn close_up_avoiding(&self, scene: &Scene, labels: &[Mark]) -> Option<CloseUp> {
+    pub(super) fn close_up_avoiding(
+        &self,
+        scene: &Scene,
+        labels: &[Mark],
+        flights: &[Flight],
+        clock: Clock,
+    ) -> Option<CloseUp> {
         let (comparison, phase) = scene.staging.close_up()?;
         let lost = lost_message();
         let mut labels = labels.to_vec();
@@ -92,10 +100,14 @@ impl Picture {
             .iter()
             .find(|message| phase == Phase::Previewed && message.id == comparison.message);
         let clicked = clicked.map(|message| self.flight(scene, message));
-        let is_free = |area: Rect| {
+        // While playback is paused, the reader may want to click another one.
+        let is_picking = clicked.is_some() && !scene.playing;
+        let others = flights.iter().filter(|_| is_picking);
+        let others: Vec<Rect> = others.map(|flight| flight.bounds(clock.now_us)).collect();
+        let is_free = |area: Rect, others: &[Rect]| {
             let area = area.grown(CLEARANCE);
             self.ring.is_free(area)
-                && !texts.iter().any(|text| text.overlaps(area))
+                && !texts.iter().chain(others).any(|taken| taken.overlaps(area))
                 && !clicked.as_ref().is_some_and(|flight| flight.passes_through(area))
         };
 
@@ -104,13 +116,15 @@ impl Picture {
         let near = OFFSET_SHARE_MAX * distances.fold(f64::INFINITY, f64::min);
         let anywhere = hub.distance(Point::ORIGIN);
         let designs = FORMS.map(|form| self.design(&comparison, form));
-        let placed = |distance_max| {
+        let placed = |distance_max, others: &[Rect]| {
             designs.iter().find_map(|(content, (width, height))| {
                 let mut areas = places_around(hub, distance_max).map(|center| Rect::around(center, *width, *height));
-                Some((content, areas.find(|&area| is_free(area))?))
+                Some((content, areas.find(|&area| is_free(area, others))?))
             })
         };
-        let (content, area) = placed(near).or_else(|| placed(anywhere))?;
+        let (content, area) = placed(near, &others)
+            .or_else(|| placed(anywhere, &others))
+            .or_else(|| placed(anywhere, &[]))?;
         Some(CloseUp {
             area,
             content: content.clone(),

@@ -221,7 +221,7 @@ impl Picture {
         let mut marks = Vec::new();
         self.draw_timers(scene, clock, &mut marks);
         let mut flights = self.flights_avoiding(scene, &labels, clock);
-        let close_up = self.close_up_avoiding(scene, &labels);
+        let close_up = self.close_up_avoiding(scene, &labels, &flights, clock);
         let mut request = Vec::new();
         self.draw_operators_request(scene, &mut request);
         // These two stand still for a while, and half a message beside them would be unreadable.

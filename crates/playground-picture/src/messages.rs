@@ -65,9 +65,7 @@ impl Picture {
         }
 
         // Each round turns one more kind of message into signs, until no message with words covers text or is covered.
-        let close_up = self.close_up_avoiding(scene, labels);
-        let mut labels = self.label_boxes(scene, labels);
-        labels.extend(close_up.map(|close_up| close_up.area));
+        let labels = self.label_boxes(scene, labels);
         let mut sign_kinds = Vec::new();
         loop {
             let mut flights = self.build_flights(scene, &sign_kinds, &barriers);
