@@ -45,7 +45,7 @@ async function takeFirstSteps(visitor, stop) {
   await visitor.button(t("controls.play")).click();
   await expect(step, "x=1 is not the visitor’s write").toContainText(t("first_steps.write"));
   await expect(guide).toContainText(t("first_steps.replaced", firstLeader, ANY));
-  await expect(guide).toContainText(t("first_steps.term"));
+  await expect(guide).toContainText(t("first_steps.no_op"));
 
   await step.click();
   await expect(step).toContainText(t("first_steps.restart_and_cut_off", `S${firstLeader}`));
