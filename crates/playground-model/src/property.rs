@@ -19,6 +19,14 @@ pub struct Property {
     pub violation: Option<ViolationView>,
 }
 
+impl Property {
+    /// Says that the property is violated, without a period.
+    pub fn verdict(&self) -> Text {
+        let stall = self.violation.as_ref().and_then(|violation| violation.stall.clone());
+        stall.unwrap_or_else(|| words::is_violated(self.name.clone()))
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ViolationView {
     pub at_us: u64,
@@ -26,6 +34,8 @@ pub struct ViolationView {
     pub event: u64,
     /// The two facts that contradict each other, in one sentence.
     pub facts: Text,
+    /// See [`stall`].
+    pub stall: Option<Text>,
     /// The answers to clients that the facts mention, oldest first, as far as they are still recorded.
     pub answers: Rc<[EventLine]>,
     /// The rules that were off when the violation happened.
@@ -51,6 +61,15 @@ pub fn name(property: raft_sim::Property) -> Text {
 pub fn says(property: raft_sim::Property) -> Text {
     let [_, meaning] = texts(property);
     meaning
+}
+
+/// Says that a liveness property is violated, and what has not happened. `None` for any other property.
+pub fn stall(property: raft_sim::Property) -> Option<Text> {
+    match property {
+        raft_sim::Property::LeaderEmerges => Some(words::no_leader_emerges()),
+        raft_sim::Property::LogsAgree => Some(words::logs_never_agree()),
+        _ => None,
+    }
 }
 
 /// A property's name and meaning.

@@ -1,6 +1,6 @@
 //! The rules of Raft that can be switched off, with their texts.
 
-use playground_text::{Text, harm, rules};
+use playground_text::{Text, harm, rule_names, rules};
 use raft_core::Rule;
 
 pub type Heading = fn() -> Text;
@@ -69,6 +69,44 @@ pub const RULES: [(Heading, &[Rule]); 8] = [
         ],
     ),
 ];
+
+/// What a sentence calls a rule. Its ID is only for scripts and links.
+pub fn rule_name(rule: Rule) -> Text {
+    match rule {
+        Rule::OneVotePerTerm => rule_names::one_vote_per_term(),
+        Rule::PersistVote => rule_names::persist_vote(),
+        Rule::RecordOwnVote => rule_names::record_own_vote(),
+        Rule::MatchVoteTerm => rule_names::match_vote_term(),
+        Rule::DistinctVotes => rule_names::distinct_votes(),
+        Rule::Majority => rule_names::majority(),
+        Rule::LogUpToDate => rule_names::log_up_to_date(),
+        Rule::CompareTermFirst => rule_names::compare_term_first(),
+        Rule::CommitOwnTermOnly => rule_names::commit_own_term_only(),
+        Rule::AdoptHigherTerm => rule_names::adopt_higher_term(),
+        Rule::RefuseLowerTerm => rule_names::refuse_lower_term(),
+        Rule::CheckPreviousEntry => rule_names::check_previous_entry(),
+        Rule::TruncateOnlyOnConflict => rule_names::truncate_only_on_conflict(),
+        Rule::BoundCommitByMatch => rule_names::bound_commit_by_match(),
+        Rule::AcknowledgeOnlyTheRequest => rule_names::acknowledge_only_the_request(),
+        Rule::HintIsNotMatch => rule_names::hint_is_not_match(),
+        Rule::PersistBeforeAcknowledge => rule_names::persist_before_acknowledge(),
+        Rule::WriteTermWithEntries => rule_names::write_term_with_entries(),
+        Rule::ConfirmLeadershipForReads => rule_names::confirm_leadership_for_reads(),
+        Rule::OwnTermBeforeReads => rule_names::own_term_before_reads(),
+        Rule::LeaseMargin => rule_names::lease_margin(),
+        Rule::OwnTermBeforeMembership => rule_names::own_term_before_membership(),
+        Rule::OverlappingMajorities => rule_names::overlapping_majorities(),
+        Rule::OnlyVotersCount => rule_names::only_voters_count(),
+        Rule::KeepMatchingSuffix => rule_names::keep_matching_suffix(),
+        Rule::ConfigurationWhenAppended => rule_names::configuration_when_appended(),
+        Rule::DeduplicateRetries => rule_names::deduplicate_retries(),
+        Rule::RandomizedTimeouts => rule_names::randomized_timeouts(),
+        Rule::EqualLogsMayWin => rule_names::equal_logs_may_win(),
+        Rule::KeepTimerOnDeniedVote => rule_names::keep_timer_on_denied_vote(),
+        Rule::NoOpPerTerm => rule_names::no_op_per_term(),
+        Rule::AnswerStaleLeaders => rule_names::answer_stale_leaders(),
+    }
+}
 
 /// A rule's wording, and what can happen without the rule.
 pub fn rule_texts(rule: Rule) -> [Text; 2] {
@@ -183,6 +221,7 @@ mod tests {
                 [&*name, &*format!("without_{name}")]
             );
             assert_eq!(harm_without(rule).name(), name);
+            assert_eq!(rule_name(rule).name(), name);
         }
     }
 }

@@ -69,8 +69,9 @@ crate::texts! {
     timeout_is(who: List, time: Text) = "The election timeout on {who} is now {time}.", "{who} 的选举超时改为 {time}。";
     settings_change = "The servers get new settings.", "节点改用新的设置。";
     gets_settings(who: List) = "{who} {who|gets|get} new settings.", "{who} 改用新的设置。";
-    rule_goes_off(things: List) = "The {things|rule|rules} {things} {things|is|are} switched off.", "关闭规则 {things}。";
-    rule_goes_on(things: List) = "The {things|rule|rules} {things} {things|is|are} switched back on.", "重新开启规则 {things}。";
+    quoted(name: Text) = "“{name}”", "“{name}”";
+    rule_goes_off(things: List) = "The {things|rule|rules} {things} {things|is|are} switched off.", "关闭规则{things}。";
+    rule_goes_on(things: List) = "The {things|rule|rules} {things} {things|is|are} switched back on.", "重新开启规则{things}。";
 
     time_passes(ms) = "{ms} ms {ms|passes|pass}.", "过了 {ms} ms。";
     other_servers(count) = "{count} other servers", "另外 {count} 个节点";
@@ -231,6 +232,7 @@ crate::texts! {
     commits_past_leader(who: List, things: List, whom: List) = "{who} commits {things}, which the newer leader, {whom}, lacks.",
         "{who} 提交了{things}，新 Leader {whom} 却没有它。";
     violated(property: Text) = "The guarantee “{property}” is violated.", "“{property}”这条保证被破坏了。";
+    stalled(stall: Text) = "{stall}.", "{stall}。";
     and_violated(line: Text, property: Text) = "{line} That violates {property}.", "{line}这违反了{property}。";
     and_two_leaders(line: Text) = "{line} The term now has two leaders.", "{line}这个任期有了两个 Leader。";
 

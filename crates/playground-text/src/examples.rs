@@ -86,7 +86,8 @@ crate::texts! {
     playing(line, now, until) = "Playing the script: line {line}, {now} of at most {until} s", "正在运行脚本：第 {line} 行，{now} 秒 / 最多 {until} 秒";
     preparing(percent) = "Preparing the example: {percent}%", "正在准备示例：{percent}%";
     cancel = "Cancel", "取消";
-    with_rule(rule: Text) = "Here is the same run with the rule on. {rule} Every guarantee holds.", "过程不变，这次开启规则“{rule}”所有保证都成立。";
+    with_rule(rule: Text) = "Here is the same run with the rule on, and every guarantee holds. The rule: {rule}",
+        "开启规则后重放同样的过程，所有保证都成立。这条规则是：{rule}";
 
     // The row below a figure.
     click_to_crash = "Click a server to crash it", "点击节点，让它宕机";

@@ -72,6 +72,7 @@ crate::topics! {
     cluster,
     zones,
     rules,
+    rule_names,
     rule_off,
     clauses,
     properties,

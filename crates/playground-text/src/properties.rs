@@ -44,6 +44,10 @@ crate::texts! {
     logs_agree_says = "As long as nothing fails, all servers soon apply the leader’s log. The check mark only means that the deadline has not passed.",
         "一切正常时，所有节点不久都会应用 Leader 日志中的条目。打勾只表示还没超过期限。";
 
+    // What is said of a liveness property once it is violated. Its name would say the opposite of what has happened.
+    no_leader_emerges = "Progress violated: no leader is elected", "活性被破坏：选不出 Leader";
+    logs_never_agree = "Progress violated: the logs still differ", "活性被破坏：日志无法达成一致";
+
     // The name and meaning of each property that only some histories show.
     leader_elected = "a leader is elected", "选出过 Leader";
     leader_elected_says = "A server is elected leader.", "有节点当选 Leader。";

@@ -161,8 +161,8 @@ crate::texts! {
     healed(links: Text) = "network healed: {links}", "网络恢复：{links}";
     partition(groups: Text) = "partition: {groups}", "分区：{groups}";
     all_healed = "network healed", "网络恢复";
-    rule_on(rule: &str) = "rule on: {rule}", "开启规则：{rule}";
-    rule_off(rule: &str) = "rule off: {rule}", "关闭规则：{rule}";
+    rule_on(rule: Text) = "rule on: {rule}", "开启规则：{rule}";
+    rule_off(rule: Text) = "rule off: {rule}", "关闭规则：{rule}";
     operator(request: Text) = "operator: {request}", "管理员：{request}";
     milliseconds(ms) = "{ms} ms", "{ms} 毫秒";
     seconds(whole, tenths) = "{whole}.{tenths} s", "{whole}.{tenths} 秒";
@@ -182,7 +182,7 @@ crate::texts! {
     two_stages = "Two-stage elections: a follower enters the new term first, and becomes a candidate after a random wait.",
         "两阶段选举：Follower 先进入新任期，随机等待之后才成为 Candidate。";
     without_rule(rule: Text) = "Rule switched off: “{rule}”", "已关闭的规则：“{rule}”";
-    rules_off(count, rules: &str) = "{count|Rule|Rules} switched off: {rules}.", "已关闭 {count} 条规则：{rules}。";
+    rules_off(count, rules: Vec<Text>) = "{count|Rule|Rules} switched off: {rules}.", "已关闭 {count} 条规则：{rules}。";
     elections = "election messages", "选举消息";
     entries = "AppendEntries", "AppendEntries";
     replies = "AppendEntries replies", "AppendEntries 的响应";

@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use playground_model::{AnswerView, label, property};
-use playground_text::{Lang, Text, examples as words, properties, story};
+use playground_text::{Lang, Text, examples as words, properties, situations, story};
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Index, NodeId, Payload};
 use raft_sim::kv::Answer;
@@ -220,17 +220,13 @@ fn verdict(world: &World) -> Text {
         .filter(|property| property.kind() != PropertyKind::Sometimes)
         .collect();
     let is_violated = |property: &Property| world.properties().is_some_and(|all| all.violation(*property).is_some());
-    let violated: Vec<Text> = guarantees
-        .iter()
-        .copied()
-        .filter(is_violated)
-        .map(property::name)
-        .collect();
-    if violated.is_empty() {
-        properties::all_hold(guarantees.len() as u64)
-    } else {
-        words::violated(violated)
-    }
+    let violated = guarantees.iter().copied().filter(is_violated);
+    let (liveness, safety): (Vec<_>, Vec<_>) = violated.partition(|&violated| property::stall(violated).is_some());
+    let names: Vec<Text> = safety.into_iter().map(property::name).collect();
+    let safety_verdict = (!names.is_empty()).then(|| words::violated(names));
+    let stalls = liveness.into_iter().filter_map(property::stall);
+    let verdict = safety_verdict.into_iter().chain(stalls).reduce(situations::semicolon);
+    verdict.unwrap_or_else(|| properties::all_hold(guarantees.len() as u64))
 }
 
 /// What to compare besides the roles.

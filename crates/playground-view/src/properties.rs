@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use playground_model::details::EventLine;
-use playground_model::property::{contradiction, name, says};
+use playground_model::property::{contradiction, name, says, stall};
 use playground_model::{Property, SometimesProperty, ViolationView};
 use playground_text::Text;
 use raft_core::Rule;
@@ -40,6 +40,7 @@ fn violation_view(timeline: &Timeline, property: SimProperty, cached: &[Property
         at_us: violation.at.0,
         event: violation.event.0,
         facts: contradiction(violation.facts),
+        stall: stall(property),
         answers,
         without: rules_off(timeline, violation.event),
     })

@@ -27,7 +27,7 @@ const FULL_PAGE_ICON: &str = "M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6";
 pub(crate) struct Props {
     pub(crate) prompt: Prompt,
     pub(crate) rules_off: Vec<Rule>,
-    /// The name of a violated guarantee, unless the figure has another way to its details.
+    /// Says which guarantee is violated, unless the figure has another way to its details.
     pub(crate) violated: Option<Text>,
     pub(crate) controls: Controls,
     /// The lines through which the controls step.
@@ -131,7 +131,7 @@ pub(crate) fn view(props: &Props) -> Html {
 /// nobody blames Raft.
 fn violation_button(props: &Props) -> Option<Html> {
     let ui = &props.ui;
-    let title = properties::is_violated(props.violated.clone()?).text(ui.locale);
+    let title = props.violated.as_ref()?.text(ui.locale);
     let label = match props.rules_off.len() {
         0 => properties::violated(),
         off => rules::off_in_short(off as u64),

@@ -115,7 +115,7 @@ pub(crate) fn verdict((properties, ui): &(Rc<[Property]>, Ui)) -> Html {
     let violated = properties.iter().find(|property| property.violation.is_some());
     let (sign, message) = match violated {
         None => ("✓ ", words::all_hold(properties.len() as u64)),
-        Some(property) => ("✗ ", words::is_violated(property.name.clone())),
+        Some(property) => ("✗ ", property.verdict()),
     };
     let label = message.text(ui.locale);
     let on_click = ui.click(Action::Select(Selection::Guarantees));

@@ -11,6 +11,7 @@
 //!
 //! A [`Part`] is a view function together with its properties. The default one renders nothing.
 
+use playground_session::model::property::Property;
 use playground_session::model::sequence_options::PictureKind;
 use playground_session::model::{Layer, PartSet};
 use playground_session::picture::sequence::is_numbered_live;
@@ -153,7 +154,7 @@ fn control_row(page: &Page) -> Option<Part> {
     let props = figure_row::Props {
         prompt,
         rules_off,
-        violated: violated.map(|property| property.name.clone()),
+        violated: violated.map(Property::verdict),
         lines: match controls {
             Controls::Stops { .. } | Controls::Goal { .. } => page.scene.lines.clone(),
             Controls::None | Controls::Cluster { .. } => None,

@@ -2,9 +2,9 @@
 //! partition, and its *crosses*, which mark messages that were not delivered.
 
 use playground_model::Layer;
-use playground_model::rules::rule_texts;
+use playground_model::rules::{rule_name, rule_texts};
 use playground_model::sequence::{Fate, Item};
-use playground_text::{Text, mistakes, sequence as words};
+use playground_text::{Text, beats, mistakes, sequence as words};
 
 use super::Subject;
 use super::selection::Selection;
@@ -43,8 +43,8 @@ fn rules_remark(subject: &Subject) -> Option<Text> {
             Some(words::without_rule(wording))
         }
         several => {
-            let ids: Vec<&str> = several.iter().map(|rule| rule.id()).collect();
-            Some(words::rules_off(ids.len() as u64, &ids.join(", ")))
+            let names = several.iter().map(|&rule| beats::quoted(rule_name(rule)));
+            Some(words::rules_off(several.len() as u64, names.collect()))
         }
     }
 }

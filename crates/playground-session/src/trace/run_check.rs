@@ -120,6 +120,7 @@ fn violated_property(history: &History, failure: &TraceViolation, event: u32) ->
             at_us: history.events()[event as usize].at_us,
             event: super::event_id(event),
             facts: failure.meaning.clone(),
+            stall: None,
             answers: Rc::default(),
             without: Rc::default(),
         }),

@@ -6,6 +6,7 @@ mod comparisons;
 mod first_steps;
 mod impatient;
 mod lines;
+mod names;
 mod passages;
 mod piles;
 mod random_faults;

@@ -4,7 +4,7 @@
 //! included scenarios that do.
 
 use playground_session::model::network::Preset;
-use playground_session::model::rules::rule_texts;
+use playground_session::model::rules::rule_name;
 use playground_session::model::{Role, Scene, Selection, ViolationView};
 use playground_session::session::{Action, Command, Session};
 use playground_text::{Lang, events, story};
@@ -64,7 +64,7 @@ fn violation_causes_include_the_disabled_rule() {
 
         let violation = step_to_violation(&mut session);
         let lines = cause_chain(&select_event(&mut session, violation));
-        let [majority, _] = rule_texts(Rule::Majority);
+        let majority = rule_name(Rule::Majority);
         let rule_lines: Vec<&String> = lines.iter().filter(|line| line.contains("rule")).collect();
 
         // Each of the two rules is listed once. The lease margin counts too, because its effects may matter now.

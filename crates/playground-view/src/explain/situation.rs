@@ -124,7 +124,14 @@ fn news_headline(scene: &Scene, layers: Layers) -> Headline {
     let latest = scene.latest_news_in(layers).map(|line| words::news(line.what.clone()));
     match scene.properties.iter().find(|property| property.violation.is_some()) {
         Some(property) => Headline {
-            main: words::violated(property.name.clone()),
+            main: match property
+                .violation
+                .as_ref()
+                .and_then(|violation| violation.stall.clone())
+            {
+                Some(stall) => words::stalled(stall),
+                None => words::violated(property.name.clone()),
+            },
             detail: latest,
         },
         None if scene.situation.shortage == Some(Shortage::AllDown) => Headline {

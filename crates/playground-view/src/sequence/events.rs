@@ -139,7 +139,8 @@ impl Listener {
             EventKind::Lost { message, .. } => self.recorder.end(message.0, Fate::Lost),
             EventKind::Undeliverable { message, .. } => self.recorder.end(message.0, Fate::ReceiverDown),
             EventKind::Violated(violation) => {
-                let text = words::violated(property::name(violation.property));
+                let text = property::stall(violation.property)
+                    .unwrap_or_else(|| words::violated(property::name(violation.property)));
                 match event.server {
                     Some(server) => self.add_badge(server.0, Badge::Violation(text)),
                     None => self.recorder.band(BandKind::Violation(text)),

@@ -171,7 +171,9 @@ impl Happening {
             What::SecondLeader { term } => words::second_leader(who, term),
             What::WinsWithout => words::wins_without(who, things),
             What::CommitsPastLeader => words::commits_past_leader(who, things, whom),
-            What::Violates(violated) => words::violated(property::name(violated)),
+            What::Violates(violated) => {
+                property::stall(violated).map_or_else(|| words::violated(property::name(violated)), words::stalled)
+            }
         }
     }
 }

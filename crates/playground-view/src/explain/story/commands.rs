@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use playground_model::StoryKind::Notable;
 use playground_model::cluster::Switch;
-use playground_model::rules::rule_texts;
+use playground_model::rules::rule_name;
 use playground_model::{Actor, Story, label};
 use playground_text::{Text, controls, reasons, story};
 use raft_core::{NodeId, Rule, Settings};
@@ -76,7 +76,7 @@ impl StepContext<'_> {
                 has_workload.then(|| cluster_line(story::workload_stopped()))
             }
             Command::SetRule { rule, on } => {
-                let [name, _] = rule_texts(*rule);
+                let name = rule_name(*rule);
                 Some(if *on {
                     cluster_line(story::rule_on(name))
                 } else {

@@ -8,7 +8,7 @@ use playground_model::{Actor, Target, label};
 use playground_text::{Text, story};
 use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{Index, NodeId, Payload, Reason, Rule};
-use raft_sim::{Command, Event, EventKind, Fact, MessageId, Property, Server, Violation};
+use raft_sim::{Command, Event, EventKind, Fact, MessageId, Property, PropertyKind, Server, Violation};
 
 use super::step::{StepContext, is_made_to_time_out};
 use crate::explain::happening::{Answer, Deed, Happening, Load, What};
@@ -220,11 +220,12 @@ impl StepContext<'_> {
                 what: What::Answers(Answer::Wrong),
                 ..answer
             },
-            (_, Some(happening)) => Happening {
+            // A lack of progress is not the fault of whatever happens at its deadline.
+            (_, Some(happening)) if violation.property.kind() != PropertyKind::Eventually => Happening {
                 violates: Some(violation.property),
                 ..happening
             },
-            (_, None) => {
+            _ => {
                 let culprit = violation.server().map(|server| Actor::Server(server.0));
                 self.happens(What::Violates(violation.property), culprit)
             }

@@ -192,7 +192,7 @@ fn violation_line(event: &Event, violation: &Violation) -> Story {
         Some(NodeId(server)) => (Actor::Server(server), story::violated(server, property)),
         None => (Actor::Cluster, story::violated_by_all(property)),
     };
-    Story::new(event, who, what)
+    Story::new(event, who, property::stall(violation.property).unwrap_or(what))
         .of_kind(StoryKind::Violated)
         .because(property::contradiction(violation.facts))
 }

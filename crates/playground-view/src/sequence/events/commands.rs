@@ -4,6 +4,7 @@
 //! across all lifelines. A request such as a membership change becomes an arrow from the operator.
 
 use playground_model::cluster::Switch;
+use playground_model::rules::rule_name;
 use playground_model::sequence::BandKind;
 use playground_model::{Actor, Layer, Layers, label};
 use playground_text::{Text, sequence as words, story};
@@ -48,8 +49,12 @@ impl Listener {
 
             // Settings
             Command::SetSettings(settings) => self.observe_settings(timeline.settings_before(settings), settings),
-            Command::SetRule { rule, on: true } => self.recorder.band(BandKind::Other(words::rule_on(rule.id()))),
-            Command::SetRule { rule, on: false } => self.recorder.band(BandKind::Fault(words::rule_off(rule.id()))),
+            Command::SetRule { rule, on: true } => {
+                self.recorder.band(BandKind::Other(words::rule_on(rule_name(*rule))));
+            }
+            Command::SetRule { rule, on: false } => {
+                self.recorder.band(BandKind::Fault(words::rule_off(rule_name(*rule))));
+            }
 
             _ => {
                 if let Some(request) = messages::operator_request(world, command) {

@@ -60,6 +60,7 @@ fn every_line_has_a_check() {
     let parts = [
         "client",
         "verbatim",
+        "quoted",
         "conflicting_entries",
         "other_servers",
         "is_no_leader",

@@ -30,6 +30,10 @@ pub(super) const VIOLATIONS: Table = &[
             .violations()
             .any(|violated| property::name(violated) == *fact.text("property"))
     }),
+    ("stalled", |oracle, fact| {
+        let mut stalls = oracle.violations().filter_map(property::stall);
+        stalls.any(|stall| stall == *fact.text("stall"))
+    }),
     ("and_deletes", deletes),
 ];
 

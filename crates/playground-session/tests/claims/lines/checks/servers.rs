@@ -2,12 +2,13 @@
 
 use playground_session::model::cluster::Switch;
 use playground_session::model::label;
-use playground_text::{Arg, sequence, story};
+use playground_session::model::rules::rule_name;
+use playground_text::{Arg, beats, sequence, story};
 use raft_core::{Change, HardState, Index, NodeId, Rule, Settings};
 use raft_sim::{Command, EventKind, Links};
 
 use super::replication::names_entries;
-use super::{Claim, Oracle, Table, is_time, thing};
+use super::{Claim, Oracle, Table, is_time};
 
 pub(super) const FAULTS: Table = &[
     ("crashes", crashes),
@@ -173,7 +174,10 @@ fn switches_option(oracle: &Oracle, fact: &Claim, on: bool) -> bool {
 }
 
 fn switches_rule(oracle: &Oracle, fact: &Claim, on: bool) -> bool {
-    Rule::from_id(&thing(fact)).is_some_and(|rule| oracle.command() == Some(&Command::SetRule { rule, on }))
+    Rule::ALL.iter().any(|&rule| {
+        beats::quoted(rule_name(rule)) == *fact.text("things")
+            && oracle.command() == Some(&Command::SetRule { rule, on })
+    })
 }
 
 fn own_settings(oracle: &Oracle, id: NodeId) -> Option<&Settings> {

@@ -1,6 +1,7 @@
 //! The happenings that come from outside the servers: commands, faults of the network, and clients.
 
 use playground_model::cluster::Switch;
+use playground_model::rules::rule_name;
 use playground_model::{Actor, AnswerView, Role, label};
 use playground_text::{Text, beats as words, story};
 use raft_core::{Index, NodeId, ReadMode, Refusal, Settings, Term};
@@ -66,7 +67,7 @@ impl StepContext<'_> {
             Command::Delay { message, .. } => return self.about_message(What::IsDelayed, message),
             Command::SetRule { rule, on } => {
                 return Some(Happening {
-                    things: vec![words::verbatim(rule.id())],
+                    things: vec![words::quoted(rule_name(rule))],
                     ..self.happens(What::SwitchesRules { on }, None)
                 });
             }

@@ -192,17 +192,12 @@ fn switching_a_rule_is_in_the_story() {
     };
     assert_eq!(
         test.run(set(false)),
-        [
-            "The rule “A server votes only for a candidate whose log is at least as up-to-date \
-             as its own.” was switched off / This bug is deliberate: see what it does to Raft’s guarantees."
-        ]
+        ["The rule “vote only for up-to-date logs” was switched off / \
+             This bug is deliberate: see what it does to Raft’s guarantees."]
     );
     assert_eq!(
         test.run(set(true)),
-        [
-            "The rule “A server votes only for a candidate whose log is at least as \
-             up-to-date as its own.” was switched back on"
-        ]
+        ["The rule “vote only for up-to-date logs” was switched back on"]
     );
 }
 
