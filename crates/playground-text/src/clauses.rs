@@ -24,7 +24,7 @@ crate::texts! {
     time_out = "After a random timeout, campaign", "超时就发起选举，超时时间随机";
 
     candidate = "Candidate", "Candidate";
-    campaign = "Bump term, vote for self, request votes", "任期加一，投自己一票，再向别人拉票";
+    campaign = "Bump term, vote for self, request votes", "任期加一，投自己一票，再请求投票";
     win = "Won a majority? Become leader", "得票过半，就当选 Leader";
     give_way = "Another server won this term? Follow it", "别人已当选，就转为 Follower";
 

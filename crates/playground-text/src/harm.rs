@@ -6,9 +6,9 @@ crate::texts! {
     one_vote_per_term = "One term can now get two leaders if two candidates campaign in it at once.",
         "只要两个 Candidate 在同一任期同时竞选，就可能都当选。";
     persist_vote = "One term can now get two leaders if a server votes, restarts and is asked again.",
-        "只要节点投票后重启，又被别人拉票，同一任期就可能有两个 Leader。";
+        "只要节点投票后重启，又收到别人的投票请求，同一任期就可能有两个 Leader。";
     record_own_vote = "One term can now get two leaders if two candidates ask each other for a vote.",
-        "只要两个 Candidate 互相拉票，同一任期就可能有两个 Leader。";
+        "只要两个 Candidate 互相请求投票，同一任期就可能有两个 Leader。";
     match_vote_term = "One term can now get two leaders if a vote is delayed until the next election.",
         "只要一张选票迟到至下一轮选举，同一任期就可能有两个 Leader。";
     distinct_votes = "A minority can now elect a leader if the network duplicates a vote.",

@@ -98,7 +98,7 @@ crate::texts! {
     partition = "partition", "网络分区";
 
     // Messages.
-    vote_request = "vote?", "求票";
+    vote_request = "vote?", "投票？";
     pre_vote_request = "pre-vote?", "预投票？";
     vote = "vote", "投票";
     no_vote = "no vote", "不投";
