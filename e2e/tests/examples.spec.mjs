@@ -105,6 +105,22 @@ isolated("a link to a moment between captions keeps the step and the time", asyn
   await expect(guide(other)).toContainText("its client has to retry.");
 });
 
+test("the question about roles shows their diagram, and its answer is folded above the quiz", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await playground.button(t("examples.examples")).click();
+  await searchBox(playground).fill("role transitions");
+  const first = playground.host.locator(".examples [role=group] button").first();
+  await expect(first.locator(".role-diagram")).toBeVisible();
+
+  await first.click();
+  await expect(guide(playground).locator(".choices")).toBeVisible();
+  await expect(guide(playground).locator(".role-diagram")).toBeVisible();
+  const answer = guide(playground).getByText("A follower that times out becomes a candidate");
+  await expect(answer).toBeHidden();
+  await guide(playground).getByText("What are the three roles").click();
+  await expect(answer).toBeVisible();
+});
+
 test("a search without results offers the chapters", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.button(t("examples.examples")).click();

@@ -20,6 +20,8 @@ use super::{Cast, Presentation};
 pub const TOUR: &str = "tour";
 /// An alias for the first puzzle that the user has not solved.
 pub const NEXT_PUZZLE: &str = "next-puzzle";
+/// The example and the index of the question "What are the three roles…?".
+const ROLES_QUESTION: (&str, usize) = ("roles", 2);
 /// The prefix that turns a rule example's ID into the ID of its variant with the rule on.
 pub(super) const WITH: &str = "with-";
 
@@ -131,6 +133,11 @@ impl Example {
     /// Whether the example's script is embedded in its ID, and therefore in every link to it.
     pub fn is_custom(&self) -> bool {
         ExampleOrigin::of(&self.id) == ExampleOrigin::Custom
+    }
+
+    /// Whether the answer to the question at this index comes with the diagram of the roles.
+    pub fn answers_with_role_diagram(&self, question: usize) -> bool {
+        (&*self.id, question) == ROLES_QUESTION
     }
 
     pub fn has_captions(&self) -> bool {
@@ -367,6 +374,13 @@ impl OpenExample {
         let is_between = !self.is_tour() && !self.is_at_stop && self.reached < self.example.stops.len();
         self.reached
             .saturating_sub(usize::from(!self.is_running && !is_between))
+    }
+
+    /// Whether the `answer` stays folded until the user opens it, because it could give away the quiz below it. The way
+    /// to the first stop counts as that stop.
+    pub fn is_answer_folded(&self) -> bool {
+        let stop = self.stop().or(self.example.stops.first());
+        stop.is_some_and(|stop| stop.is_question)
     }
 
     /// The stop whose caption is shown.

@@ -118,15 +118,20 @@ journey("an operator searches for a question and replies with its answer", async
   await operator.button(t("examples.examples")).click();
   await operator.host.getByRole("searchbox").fill("promote non-voters when the main site is down");
   await operator.item("Can I promote").click();
-  const answer = (visitor) => visitor.host.locator("p.answer");
-  await expect(answer(operator)).toContainText("A promotion needs a working majority");
+  // The example begins with a quiz, so the answer is folded.
+  const expectAnswer = async (visitor) => {
+    await visitor.host.locator(".answer summary", { hasText: "Can I promote" }).click();
+    await expect(
+      visitor.host.getByText("A promotion needs a working majority").filter({ visible: true }),
+    ).toBeInViewport({ ratio: 1 });
+  };
+  await expectAnswer(operator);
   await stop("the answer");
 
   await operator.openShare();
   const asker = await Visitor.arrive(await stranger(), await operator.copy(t("share.link")));
-  await expect(answer(asker)).toContainText("A promotion needs a working majority");
-  await expect(answer(asker)).toBeInViewport({ ratio: 1 });
+  await expectAnswer(asker);
 
   await asker.page.reload();
-  await expect(answer(asker)).toContainText("A promotion needs a working majority");
+  await expectAnswer(asker);
 });

@@ -6,7 +6,7 @@
 //!
 //! There are two kinds of questions. A stop can quiz the reader, with or without choices to guess from. The example's
 //! own `questions` are like a FAQ: the search finds them, and each comes with its answer. If one of them led the reader
-//! here, `open.answer` is its index, and it appears above the caption.
+//! here, `open.answer` is its index, and it appears above the caption. Above a quiz, its answer is folded.
 //!
 //! From top to bottom, the panel has a progress bar, the scrolling text, the current task if there is one, and the
 //! buttons.
@@ -30,7 +30,7 @@ use super::subtitle::Line;
 use super::{goals, prediction};
 use crate::logs::few_entries;
 use crate::ui::prose::prose;
-use crate::ui::{Intent, Ui};
+use crate::ui::{Intent, Ui, role_diagram};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -269,8 +269,25 @@ fn opening_question(open: &OpenExample, locale: Locale) -> Html {
 
 /// The question that led the reader here from the search, with its answer.
 pub(super) fn searched_answer(open: &OpenExample, locale: Locale) -> Option<Html> {
-    let (question, answer) = open.example.questions.get(open.answer?)?;
-    Some(html! { <p class="answer"><b>{ prose(question, locale) }</b>{ " " }{ prose(answer, locale) }</p> })
+    let index = open.answer?;
+    let (question, answer) = open.example.questions.get(index)?;
+    let diagram = open.example.answers_with_role_diagram(index);
+    let diagram = diagram.then(|| role_diagram::overview(locale));
+    if !open.is_answer_folded() {
+        return Some(html! {
+            <p class="answer"><b>{ prose(question, locale) }</b>{ " " }{ prose(answer, locale) }{ diagram }</p>
+        });
+    }
+    // The key keeps an answer that the reader has unfolded from unfolding the next one.
+    Some(html! {
+        <div class="answer" key={format!("{} {index}", open.example.id)}>
+            <details>
+                <summary>{ prose(question, locale) }</summary>
+                <p>{ prose(answer, locale) }</p>
+            </details>
+            { diagram }
+        </div>
+    })
 }
 
 /// Says whether the user's prediction for this stop was right.

@@ -18,7 +18,6 @@ pub(crate) mod prediction;
 pub(crate) mod progress;
 pub(crate) mod puzzle;
 pub(crate) mod remote;
-mod role_diagram;
 pub(crate) mod rule_sheet;
 pub(crate) mod story;
 pub(crate) mod subtitle;

@@ -17,7 +17,7 @@ use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 use crate::ui::solved::Solved;
-use crate::ui::{Intent, Ui, dom, translation};
+use crate::ui::{Intent, Ui, dom, role_diagram, translation};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -243,6 +243,7 @@ fn example_button(props: &Props, example: &Rc<Example>, question: Option<usize>)
     };
     // An example can be found both by its title and by a question.
     let key = format!("{} {}", example.id, question.is_some());
+    let has_diagram = question.is_some_and(|index| example.answers_with_role_diagram(index));
     let question = question.map(|index| &example.questions[index]);
     html! {
         <button
@@ -255,6 +256,7 @@ fn example_button(props: &Props, example: &Rc<Example>, question: Option<usize>)
             <span>
                 if let Some((question, answer)) = question {
                     { question.to_string() }<small>{ answer.to_string() }</small>
+                    if has_diagram { { role_diagram::overview(props.ui.locale) } }
                 } else {
                     { example.title.to_string() }
                 }

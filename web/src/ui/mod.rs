@@ -9,6 +9,7 @@ mod part;
 pub(crate) mod popover;
 pub(crate) mod prose;
 pub(crate) mod recycled_keys;
+pub(crate) mod role_diagram;
 pub(crate) mod solved;
 pub(crate) mod storage;
 pub(crate) mod translation;

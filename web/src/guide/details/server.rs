@@ -7,10 +7,9 @@ use playground_text::{Locale, controls, logs, ring, server as words, story};
 use yew::prelude::*;
 
 use super::Props;
-use crate::guide::role_diagram;
 use crate::menus::menu;
 use crate::ring::legend;
-use crate::ui::dom;
+use crate::ui::{dom, role_diagram};
 
 /// The number of sections from the paper's figure 2 that all servers have. They come first.
 const COMMON_SECTIONS: usize = 2;

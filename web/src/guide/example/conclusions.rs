@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::Props;
 use crate::ui::prose::prose;
+use crate::ui::role_diagram;
 
 /// Empty until the last caption is shown. The answers open one at a time.
 pub(crate) fn view(props: &Props) -> Html {
@@ -18,14 +19,16 @@ pub(crate) fn view(props: &Props) -> Html {
         return Html::default();
     }
     let questions = open.example.questions.iter().enumerate();
+    let others = questions.filter(|(index, _)| open.answer != Some(*index));
     html! {
         <div class="conclusions">
             { outcomes_table(&open.example, ui.locale) }
             if !props.is_in_article {
-                { for questions.filter(|(index, _)| open.answer != Some(*index)).map(|(_, (question, answer))| html! {
+                { for others.map(|(index, (question, answer))| html! {
                     <details class="answer" name="answer">
                         <summary>{ prose(question, ui.locale) }</summary>
                         <p>{ prose(answer, ui.locale) }</p>
+                        if open.example.answers_with_role_diagram(index) { { role_diagram::overview(ui.locale) } }
                     </details>
                 }) }
                 { course_summary(props) }

@@ -114,6 +114,27 @@ fn a_link_names_the_question_whenever_its_answer_comes_first() {
 }
 
 #[test]
+fn no_answer_is_printed_above_a_quiz() {
+    for library in [Lang::En, Lang::Zh].map(library) {
+        for example in library.chapters.iter().flat_map(|chapter| &chapter.examples) {
+            if example.questions.is_empty() {
+                continue;
+            }
+            // A search result opens the way to the first stop, and a link can name any stop.
+            for (index, stop) in example.stops.iter().enumerate() {
+                let mut session = open(&library, &example.id, index);
+                for question in 0..example.questions.len() {
+                    session.update(Action::ShowAnswer(question));
+                    let shown = example_on_screen(&mut session);
+                    assert_eq!(shown.answer, Some(question), "{}", shown.address);
+                    assert_eq!(shown.is_answer_folded(), stop.is_question, "{}", shown.address);
+                }
+            }
+        }
+    }
+}
+
+#[test]
 fn a_user_who_leaves_an_example_can_return() {
     let library = library(Lang::En);
     let mut session = open(&library, "partition", 1);

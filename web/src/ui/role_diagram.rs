@@ -6,7 +6,7 @@
 
 use playground_session::model::details::{RoleDiagram, RoleState};
 use playground_session::session::Action;
-use playground_text::{Text, controls, ring, server};
+use playground_text::{Locale, Text, controls, ring, server};
 use yew::prelude::*;
 
 use crate::ui::Ui;
@@ -34,6 +34,28 @@ const HEAD_DOWN: &str = "l-4 -8h8z";
 
 /// The diagram, with a sentence about the last transition.
 pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
+    let label = server::role_diagram(diagram.now.map_or_else(ring::crashed, role_name));
+    html! {
+        <div class="role-diagram">
+            { drawing(diagram, Some(label), ui.locale) }
+            { last_transition(diagram, ui) }
+        </div>
+    }
+}
+
+/// The paper's three roles, with nothing highlighted. Screen readers skip it, because it illustrates an answer that
+/// says the same in words.
+pub(crate) fn overview(locale: Locale) -> Html {
+    let diagram = RoleDiagram {
+        stages: vec![RoleState::Follower, RoleState::Candidate, RoleState::Leader],
+        now: None,
+        last: None,
+        membership: None,
+    };
+    html! { <span class="role-diagram overview" aria-hidden="true">{ drawing(&diagram, None, locale) }</span> }
+}
+
+fn drawing(diagram: &RoleDiagram, label: Option<Text>, locale: Locale) -> Html {
     let RoleDiagram {
         stages,
         now: current,
@@ -49,19 +71,15 @@ pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
     let boxes = stages
         .iter()
         .enumerate()
-        .map(|(index, &stage)| stage_box(index, stage, *current == Some(stage), ui));
+        .map(|(index, &stage)| stage_box(index, stage, *current == Some(stage), locale));
 
     let width = center_x(stages.len() - 1) + HALF_WIDTH + MARGIN;
     let height = return_y(stages.len() - 1) + MARGIN / 2;
-    let label = server::role_diagram(current.map_or_else(ring::crashed, role_name));
     html! {
-        <div class="role-diagram">
-            <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={label.text(ui.locale)}>
-                { for arrows }
-                { for boxes }
-            </svg>
-            { last_transition(diagram, ui) }
-        </div>
+        <svg viewBox={format!("0 0 {width} {height}")} role="img" aria-label={label.map(|label| label.text(locale))}>
+            { for arrows }
+            { for boxes }
+        </svg>
     }
 }
 
@@ -76,7 +94,7 @@ fn return_y(index: usize) -> usize {
     BOTTOM + CLEARANCE + SPACING * index
 }
 
-fn stage_box(index: usize, stage: RoleState, is_current: bool, ui: &Ui) -> Html {
+fn stage_box(index: usize, stage: RoleState, is_current: bool, locale: Locale) -> Html {
     let x = center_x(index);
     html! {
         <g class={classes!("stage-box", role_class(stage), is_current.then_some("now"))}>
@@ -87,7 +105,7 @@ fn stage_box(index: usize, stage: RoleState, is_current: bool, ui: &Ui) -> Html 
                 width={(2 * HALF_WIDTH).to_string()}
                 height={(2 * HALF_HEIGHT).to_string()}
             />
-            <text x={x.to_string()} y={CENTER_Y.to_string()}>{ role_name(stage).text(ui.locale) }</text>
+            <text x={x.to_string()} y={CENTER_Y.to_string()}>{ role_name(stage).text(locale) }</text>
         </g>
     }
 }
