@@ -16,7 +16,8 @@ use std::rc::Rc;
 
 use playground_text::{Text, problems};
 
-use self::index::Index;
+use self::index::{Index, Query};
+use self::ranking::Match;
 use super::Library;
 use crate::example::Example;
 
@@ -34,8 +35,8 @@ pub struct SearchHit {
 /// Results that score less than this share of the best score are dropped.
 const SHARE_MIN: f32 = 0.5;
 /// A match is weak if it scores less than `STRONG_SCORE_MIN`, or leads the fourth-best example by less than
-/// `STRONG_LEAD_MIN`. Among the known questions, this flags two thirds of the wrong results and a sixth of the right
-/// ones.
+/// `STRONG_LEAD_MIN`, unless the example has exactly the query's terms. Among the known questions, this flags three
+/// fifths of the wrong results and a fifth of the right ones.
 const STRONG_SCORE_MIN: f32 = 1.3;
 const STRONG_LEAD_MIN: f32 = 0.4;
 const RESULTS_MAX: usize = 12;
@@ -56,8 +57,7 @@ impl Library {
         index.speller.stems(typed) == lexicon::stems(meant)
     }
 
-    /// The examples that match a query. Those whose title contains the whole query come first, and the others
-    /// follow by score.
+    /// The examples that match a query. Direct matches come first, and the others follow by score.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
         let index = self.index.0.get_or_init(|| Index::new(self));
         let query = index.query(query);
@@ -69,23 +69,24 @@ impl Library {
         let clear_lead_score = matches.get(3).map_or(0.0, |fourth| fourth.score + STRONG_LEAD_MIN);
         let strong_score_min = STRONG_SCORE_MIN.max(clear_lead_score);
 
-        let (mut by_title, others): (Vec<_>, Vec<_>) = matches
+        let (mut direct, others): (Vec<_>, Vec<_>) = matches
             .into_iter()
-            .partition(|found| found.indexed.title_contains(&query));
+            .partition(|found| Directness::of(found, &query).is_some());
+        direct.sort_by_cached_key(|found| Directness::of(found, &query));
 
-        // Title matches are never weak. Shorter titles come first, because the query covers more of them.
-        by_title.sort_by_key(|found| found.indexed.title.len());
-        let mut hits = Vec::with_capacity(by_title.len());
-        for found in &by_title {
+        // Direct matches are never weak.
+        let is_by_title = |found: &Match| found.indexed.title_contains(&query);
+        let mut hits = Vec::with_capacity(direct.len());
+        for found in &direct {
             hits.push(SearchHit {
                 example: found.indexed.example.clone(),
-                question: None,
+                question: if is_by_title(found) { None } else { found.question },
                 is_weak: false,
             });
         }
 
         // List the best title match again with its question, which takes the reader straight to the answer.
-        if let Some(best) = by_title.first()
+        if let Some(best) = direct.iter().find(|found| is_by_title(found))
             && best.question.is_some()
         {
             hits.push(SearchHit {
@@ -101,12 +102,40 @@ impl Library {
                 hits.push(SearchHit {
                     example: found.indexed.example.clone(),
                     question: found.question,
-                    is_weak: found.score < strong_score_min,
+                    is_weak: found.score < strong_score_min && !found.indexed.has_same_terms(&query),
                 });
             }
         }
         hits.truncate(RESULTS_MAX);
         hits
+    }
+}
+
+/// Why an example is listed ahead of those that merely score well. The strongest reason sorts first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Directness {
+    WholeTitle,
+    /// The query is one of the example's keywords. For a common word such as "vote", this puts the example that
+    /// teaches it ahead of the many whose titles mention it.
+    Keyword,
+    /// Shorter titles come first, because the query covers more of them.
+    PartOfTitle {
+        title_len: usize,
+    },
+}
+
+impl Directness {
+    fn of(Match { indexed, .. }: &Match, query: &Query) -> Option<Directness> {
+        if indexed.title_equals(query) {
+            Some(Directness::WholeTitle)
+        } else if indexed.has_keyword(query) {
+            Some(Directness::Keyword)
+        } else if indexed.title_contains(query) {
+            let title_len = indexed.title.len();
+            Some(Directness::PartOfTitle { title_len })
+        } else {
+            None
+        }
     }
 }
 

@@ -57,10 +57,7 @@ impl Counts {
 fn measure(questions: &str) -> Counts {
     let [en, zh] = [Lang::En, Lang::Zh].map(library);
     let mut counts = Counts::default();
-    for line in questions
-        .lines()
-        .filter(|line| !line.starts_with('#') && !line.is_empty())
-    {
+    for line in rows(questions) {
         let (question, examples) = line.rsplit_once(" | ").expect("a question and its examples");
         let is_chinese = question.contains(|letter| letter >= FIRST_CHINESE_CHARACTER);
         let library = if is_chinese { &zh } else { &en };
@@ -69,11 +66,16 @@ fn measure(questions: &str) -> Counts {
     counts
 }
 
+fn rows(table: &str) -> impl Iterator<Item = &str> {
+    table.lines().filter(|line| !line.starts_with('#') && !line.is_empty())
+}
+
 /// Each bound is a percentage: for example, at least 75% of the answerable questions must list their example first.
 #[test]
 #[ignore = "slow"]
 fn known_questions_find_their_examples() {
     let counts = measure(include_str!("questions.txt"));
+    println!("{counts:?}");
     assert!(counts.first * 100 >= counts.answerable * 75, "{counts:?}");
     assert!(counts.top_three * 100 >= counts.answerable * 92, "{counts:?}");
     assert!(counts.no_results * 100 >= counts.unanswerable * 80, "{counts:?}");
@@ -97,6 +99,49 @@ fn held_out_questions_find_their_examples() {
     let counts = measure(include_str!("held-out.txt"));
     println!("{counts:?}");
     assert!(counts.top_three * 100 >= counts.answerable * 70, "{counts:?}");
+}
+
+#[test]
+fn the_words_of_the_lecture_find_their_examples() {
+    let libraries = [Lang::En, Lang::Zh].map(library);
+    let mut failures = Vec::new();
+    for line in rows(include_str!("lecture.txt")) {
+        let (queries, expected) = line.rsplit_once(" | ").expect("two queries and an example");
+        for (library, query) in libraries.iter().zip(queries.split(" | ")) {
+            let found = library.search(query);
+            let top_three: Vec<String> = found.iter().take(3).map(label).collect();
+            let is_expected = |label: &String| label == expected || label.split('#').next() == Some(expected);
+            if !top_three.iter().any(is_expected) {
+                failures.push(format!("{query}: expected {expected}, found {top_three:?}"));
+            } else if found[0].is_weak {
+                failures.push(format!("{query}: warns of a weak match above {top_three:?}"));
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn the_question_about_roles_comes_first_with_its_diagram() {
+    for (lang, query) in [
+        (Lang::En, "roles"),
+        (Lang::En, "role transitions"),
+        (Lang::Zh, "角色、任期及角色转变"),
+    ] {
+        let SearchHit { example, question, .. } = &library(lang).search(query)[0];
+        assert!(
+            question.is_some_and(|index| example.answers_with_role_diagram(index)),
+            "{query}"
+        );
+    }
+}
+
+/// A hit as `lecture.txt` writes it: `terms`, or `terms#3` if it is listed with its third question.
+fn label(hit: &SearchHit) -> String {
+    match hit.question {
+        Some(index) => format!("{}#{}", hit.example.id, index + 1),
+        None => hit.example.id.to_string(),
+    }
 }
 
 #[test]

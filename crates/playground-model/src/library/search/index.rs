@@ -20,6 +20,8 @@ const TITLE: f32 = 0.9;
 const KEYWORD: f32 = 0.95;
 const DESCRIPTION: f32 = 0.5;
 const CAPTION: f32 = 0.35;
+/// A text that is worth this much says what its example is about.
+const TOPIC_WORTH_MIN: f32 = TITLE;
 
 /// The weight of a word that no example contains.
 const UNKNOWN_WEIGHT: f32 = 2.5;
@@ -53,6 +55,8 @@ pub(super) struct IndexedExample {
     pub(super) example: Rc<Example>,
     /// The stems of the title's words.
     pub(super) title: Vec<Rc<str>>,
+    /// The stems of each keyword's words. The title in the other language counts as a keyword.
+    keywords: Vec<Vec<Rc<str>>>,
     pub(super) texts: Vec<IndexedText>,
     /// The indexes of the texts that have each feature.
     postings: HashMap<Feature, Vec<usize>>,
@@ -138,6 +142,12 @@ impl IndexedExample {
         let mut indexed = IndexedExample {
             example: example.clone(),
             title: lexicon::stems(&example.title),
+            keywords: example
+                .also
+                .lines()
+                .skip(example.questions.len())
+                .map(lexicon::stems)
+                .collect(),
             texts: Vec::new(),
             postings: HashMap::new(),
         };
@@ -191,6 +201,25 @@ impl IndexedExample {
     /// The indexes of the texts that have a feature.
     pub(super) fn texts_with(&self, feature: &Feature) -> &[usize] {
         self.postings.get(feature).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether the title, a question or a keyword has exactly the query's terms, as "The leader crashes" does for
+    /// "leader died". A single term proves nothing, because it can be all that the stop words leave of a long question.
+    pub(super) fn has_same_terms(&self, query: &Query) -> bool {
+        let is_same = |text: &IndexedText| {
+            text.terms.len() == query.terms.len() && query.terms.iter().all(|(term, _)| text.terms.contains(term))
+        };
+        let mut topics = self.texts.iter().filter(|text| text.worth >= TOPIC_WORTH_MIN);
+        query.terms.len() > 1 && topics.any(is_same)
+    }
+
+    /// Whether the query is one of the keywords, word for word.
+    pub(super) fn has_keyword(&self, query: &Query) -> bool {
+        !query.stems.is_empty() && self.keywords.contains(&query.stems)
+    }
+
+    pub(super) fn title_equals(&self, query: &Query) -> bool {
+        !query.stems.is_empty() && self.title == query.stems
     }
 
     pub(super) fn title_contains(&self, query: &Query) -> bool {
