@@ -141,7 +141,7 @@ impl Session {
         let other_stops = [
             turn.map(|at| Moment { step: u64::MAX, at }),
             self.questions.next_stop(now),
-            attempt.and_then(|attempt| attempt.solved_at(now)),
+            attempt.and_then(|attempt| attempt.solved_at(self.timeline())),
         ];
         let other_stops = other_stops.into_iter().flatten().filter(|&stop| stop > now);
         let stop = other_stops.chain(passage_stop).min();
@@ -229,7 +229,7 @@ impl Session {
         let example_goal = self
             .example
             .open_mut()
-            .and_then(|open| open.goals_met_before(timeline.recording(), us));
+            .and_then(|open| open.goals_met_before(timeline, us));
         let question = self.questions.next_stop(timeline.moment());
         let film_end = self.running_film().map(|screening| screening.passage.end());
         let withheld = if self.running_film().is_some_and(Screening::withholds_end) {

@@ -17,8 +17,9 @@ use playground_session::model::practice::{AttemptResult, RowButton};
 use playground_session::session::{Action, Change, Command, NodeId, Session};
 use playground_session::view::ScenarioRun;
 use playground_text::Lang;
+use raft_sim::Code;
 
-use super::{FRAME_US, attempt, example, open, play_until_paused, run_until_paused};
+use super::{FRAME_US, attempt, example, open, play_until_paused, run_until, run_until_paused};
 use crate::controls::Controls;
 
 /// The reason why the puzzle refused the last move, if it did.
@@ -137,7 +138,63 @@ fn waiting_after_a_useless_move_hints_to_try_more() {
     assert_eq!(hint(&mut session), Some(Hint::TryMore));
 }
 
-/// Cuts every pair of links. If the two links share a server, at most 15 seconds of playback solve the puzzle.
+#[test]
+fn the_hint_asks_for_the_second_link_before_it_says_to_play() {
+    let mut session = open(example("two-links"));
+    session.update(Action::ToggleLink { a: 1, b: 2 });
+    assert_eq!(hint(&mut session), Some(Hint::TryMore));
+    session.update(Action::ToggleLink { a: 1, b: 3 });
+    assert_eq!(hint(&mut session), Some(Hint::Play));
+}
+
+/// Asserts that the candidates have counted all five votes, and that the election is still theirs.
+fn assert_shows_tie(session: &Session) {
+    let tally = |node: &raft_core::Node<_>| match node.role() {
+        raft_core::Role::Candidate(candidate) => candidate.votes.iter().filter(|(_, granted)| **granted).count(),
+        _ => 0,
+    };
+    let world = session.timeline().world();
+    assert_eq!(world.running_nodes().map(tally).sum::<usize>(), 5);
+    assert!(world.running_nodes().all(|node| node.current_term().0 == 1));
+}
+
+#[test]
+fn a_tie_is_played_until_the_candidates_have_counted_the_votes() {
+    let puzzle = example("a-tie");
+    for servers in [[1, 2, 3], [5, 3, 1], [2, 4, 5]] {
+        let mut session = open(puzzle.clone());
+        for server in servers {
+            session.update(Action::Toggle { server });
+        }
+        session.update(Action::Play);
+        run_until(&mut session, |session| session.scene().leader.is_some());
+        if session.is_playing() {
+            // One candidate has got both free votes.
+            assert_ne!(servers, [1, 2, 3]);
+            continue;
+        }
+        assert_shows_tie(&session);
+
+        // A proof ends at the last vote, as it always has, but it opens at the tie too.
+        let proof = session.take_solution().unwrap().code;
+        assert!(Code::decode(&proof).unwrap().moment.at.0 < session.now_us());
+        let mut reader = open(puzzle.clone());
+        reader.update(Action::OpenProof(proof.into()));
+        assert_eq!(attempt(&mut reader).outcome, AttemptResult::Solved { moves: 3 });
+        assert_shows_tie(&reader);
+
+        // Playback pauses for the tie only once.
+        session.update(Action::Play);
+        (0..10).for_each(|_| session.tick(FRAME_US));
+        assert!(session.is_playing());
+    }
+
+    let mut session = open(puzzle.clone());
+    session.update(Action::GoToStop(puzzle.stops.len() - 1));
+    assert_shows_tie(&session);
+}
+
+/// Heals every pair of links. If the two links share a server, at most 15 seconds of playback solve the puzzle.
 /// Otherwise the page reports a dead end at once.
 #[test]
 #[ignore = "slow"]
@@ -148,7 +205,7 @@ fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
         for &(c, d) in &links[..index] {
             let mut session = open(puzzle.clone());
             session.update(Action::ToggleLink { a, b });
-            assert_eq!(hint(&mut session), Some(Hint::Play), "one move is left");
+            assert_eq!(hint(&mut session), Some(Hint::TryMore), "one move is left");
             session.update(Action::ToggleLink { a: c, b: d });
             let share_a_server = [c, d].contains(&a) || [c, d].contains(&b);
             assert_eq!(hint(&mut session) != Some(Hint::DeadEnd), share_a_server);
@@ -158,7 +215,7 @@ fn spent_moves_end_in_a_quick_solution_or_in_a_dead_end() {
                 assert_eq!(attempt(&mut session).outcome, AttemptResult::Solved { moves: 2 });
             } else {
                 session.update(Action::Undo);
-                assert_eq!(hint(&mut session), Some(Hint::Play));
+                assert_eq!(hint(&mut session), Some(Hint::TryMore));
             }
         }
     }

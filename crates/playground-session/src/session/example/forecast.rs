@@ -1,8 +1,10 @@
 //! Where a puzzle is heading. The simulation is deterministic, so running ahead from the user's last move shows whether
 //! the goals will be met. The page can then shorten a wait, or say that waiting is pointless.
 
-use raft_scenario::{Judge, Verdict};
+use raft_scenario::Verdict;
 use raft_sim::{Command, Moment, Recording};
+
+use super::goals::Goals;
 
 /// How far the forecast looks beyond the duration of the known solution, in cluster time.
 const AHEAD_US: u64 = 10_000_000;
@@ -28,15 +30,15 @@ enum ForecastOutcome {
 impl Forecast {
     /// Simulates ahead from the last move. `solution_us` is how long the known solution takes. Returns `None` if the
     /// recording has no commands.
-    pub(super) fn of(judge: &Judge, recording: &Recording, solution_us: u64) -> Option<Forecast> {
+    pub(super) fn of(goals: &Goals, recording: &Recording, solution_us: u64) -> Option<Forecast> {
         let &(last_move, _) = recording.commands.last()?;
         let until = Moment {
             step: last_move.step + STEPS_AHEAD_MAX,
             at: last_move.at.after_us(solution_us + AHEAD_US),
         };
-        let mut judge = judge.clone();
+        let mut judge = goals.judge.clone();
         let outcome = match judge.verdict(recording, until) {
-            Verdict::Solved { at, .. } => ForecastOutcome::SolvedAt(at),
+            Verdict::Solved { at, .. } => ForecastOutcome::SolvedAt(goals.shown_at(recording, at)),
             // A run that hit the step limit ended early, so it does not show that waiting is pointless.
             Verdict::Open { moves } if judge.has_no_moves_after(moves) && judge.steps() < until.step => {
                 ForecastOutcome::DeadEnd
@@ -63,7 +65,7 @@ impl Forecast {
         self.outcome == ForecastOutcome::DeadEnd
     }
 
-    /// When the puzzle will be solved without another move.
+    /// When the picture will show the puzzle solved without another move.
     pub(super) fn solved_at(&self) -> Option<Moment> {
         match self.outcome {
             ForecastOutcome::SolvedAt(moment) => Some(moment),

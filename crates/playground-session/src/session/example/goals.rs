@@ -6,8 +6,10 @@
 use playground_model::example::Stop;
 use playground_model::exercise::Exercise;
 use raft_core::Instant;
-use raft_scenario::{Judge, Task, Verdict};
+use raft_scenario::{Condition, Judge, Task, Verdict};
 use raft_sim::{Moment, Recording, Timeline};
+
+use super::tie;
 
 #[derive(Debug)]
 pub(super) struct Goals {
@@ -16,6 +18,7 @@ pub(super) struct Goals {
     pub(super) begin: Moment,
     /// The verdict at the cursor, as of the last [`Goals::update`].
     pub(super) verdict: Verdict,
+    ends_in_split_vote: bool,
 }
 
 impl Goals {
@@ -24,11 +27,24 @@ impl Goals {
         let Some(Exercise::Goals { task, .. }) = &stop.exercise else {
             return None;
         };
+        let task = Task::parse(task).ok()?;
+        let last_stage = task.goals.iter().rposition(|goal| goal.follows).unwrap_or(0);
+        let mut last_conditions = task.goals[last_stage..].iter().flat_map(|goal| &goal.conditions);
         Some(Goals {
-            judge: Judge::new(&Task::parse(task).ok()?, recording, begin),
+            judge: Judge::new(&task, recording, begin),
             begin,
             verdict: Verdict::Open { moves: 0 },
+            ends_in_split_vote: last_conditions.any(|condition| *condition == Condition::SplitVote),
         })
+    }
+
+    /// When the picture shows that the goals were met at the moment `met`. That is later only for a split vote.
+    pub(super) fn shown_at(&self, recording: &Recording, met: Moment) -> Moment {
+        if self.ends_in_split_vote {
+            tie::all_votes_counted(recording, met)
+        } else {
+            met
+        }
     }
 
     pub(super) fn are_met(&self) -> bool {

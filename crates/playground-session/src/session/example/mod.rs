@@ -10,6 +10,7 @@ mod goals;
 mod limits;
 mod puzzle;
 mod task;
+mod tie;
 mod tour;
 
 use raft_sim::{Config, Timeline};

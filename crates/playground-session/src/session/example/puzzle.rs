@@ -74,6 +74,8 @@ pub(crate) struct PuzzleAttempt {
     example_duration_us: u64,
     /// Whether the puzzle includes its author's solution.
     has_solution: bool,
+    /// How many moves the author's solution makes before it lets any time pass.
+    opening_moves: u64,
     /// `None` until the user has moved.
     forecast: Option<Forecast>,
     /// Why the user's last move or link was refused.
@@ -90,8 +92,10 @@ impl PuzzleAttempt {
         let puzzle = example.puzzle()?;
         let task = example.stops.first()?;
         let last = example.stops.last()?;
+        let goals = Goals::of(task, recording, task.moment())?;
         Some(PuzzleAttempt {
-            goals: Goals::of(task, recording, task.moment())?,
+            opening_moves: opening_moves(&goals, recording),
+            goals,
             shows_hint: false,
             id: example.id.clone(),
             start_us: task.us,
@@ -138,8 +142,8 @@ impl PuzzleAttempt {
         self.loaded_proof = None;
     }
 
-    /// Loads the attempt in a proof. Returns the history to show, and the moment at which it solves the puzzle or ends.
-    /// If the proof is unusable, stores the reason for display and returns `None`.
+    /// Loads the attempt in a proof. Returns the history to show, and the moment at which it shows the puzzle solved or
+    /// ends. If the proof is unusable, stores the reason for display and returns `None`.
     pub(super) fn load_proof(&mut self, code: Rc<str>) -> Option<(Recording, Moment)> {
         let (recording, until) = match read_proof(&code) {
             Ok(proof) => proof,
@@ -149,7 +153,7 @@ impl PuzzleAttempt {
             }
         };
         let end = match self.goals.judge.verdict(&recording, until) {
-            Verdict::Solved { at, .. } => at,
+            Verdict::Solved { at, .. } => self.goals.shown_at(&recording, at),
             Verdict::Open { .. } | Verdict::NotAllowed(_) => until,
             // The recording does not start like this puzzle or has been tampered with, so it may not be safe to replay.
             verdict @ (Verdict::OtherStart | Verdict::Forged) => {
@@ -199,27 +203,34 @@ impl PuzzleAttempt {
     pub(super) fn update_forecast(&mut self, recording: &Recording) {
         let is_current = matches!(&self.forecast, Some(forecast) if forecast.is_about(recording));
         if self.is_under_way() && !is_current {
-            self.forecast = Forecast::of(&self.goals.judge, recording, self.solution_us());
+            self.forecast = Forecast::of(&self.goals, recording, self.solution_us());
         }
     }
 
-    /// When the moves so far will solve the puzzle.
-    pub(crate) fn solved_at(&self, now: Moment) -> Option<Moment> {
-        self.valid_forecast(now)?.solved_at()
+    /// When playback should pause because the moves so far have solved the puzzle, if that is still ahead. It can be
+    /// after the goals are met; see [`Goals::shown_at`].
+    pub(crate) fn solved_at(&self, timeline: &Timeline) -> Option<Moment> {
+        let now = timeline.moment();
+        let forecast = self.forecast.as_ref()?;
+        let is_valid = forecast.is_about(timeline.recording()) && forecast.holds_at(now);
+        forecast.solved_at().filter(|&solved| is_valid && solved > now)
     }
 
     /// What the user should do next.
     pub(super) fn hint(&self, playhead: &Playhead) -> Option<Hint> {
         let now = playhead.timeline().moment();
         let forecast = self.valid_forecast(now);
-        if !matches!(self.goals.verdict, Verdict::Open { .. }) {
-            None
-        } else if forecast.is_some_and(Forecast::is_dead_end) {
+        let Verdict::Open { moves } = self.goals.verdict else {
+            return None;
+        };
+        let will_be_solved = self.solved_at(playhead.timeline()).is_some();
+        if forecast.is_some_and(Forecast::is_dead_end) {
             Some(Hint::DeadEnd)
-        } else if self.has_waited_enough(playhead) && self.solved_at(now).is_none() {
+        } else if self.has_waited_enough(playhead) && !will_be_solved {
             Some(Hint::TryMore)
         } else if self.is_under_way() && !playhead.is_playing() {
-            Some(Hint::Play)
+            let needs_move = moves < self.opening_moves && !will_be_solved;
+            Some(if needs_move { Hint::TryMore } else { Hint::Play })
         } else {
             None
         }
@@ -270,6 +281,14 @@ impl PuzzleAttempt {
         let last_move_us = move_times_us.rfind(|&us| us <= now_us).unwrap_or_default();
         now_us.saturating_sub(last_move_us.max(self.start_us)) > self.solution_us() + PATIENCE_US
     }
+}
+
+/// Counts the moves that the author's recording makes at the time of its first move.
+fn opening_moves(goals: &Goals, recording: &Recording) -> u64 {
+    let solution = &recording.commands[goals.judge.start().commands.len()..];
+    let opening = solution.chunk_by(|(one, _), (next, _)| one.at == next.at).next();
+    let moves = goals.judge.allowed().zip(opening);
+    moves.map_or(0, |(allowed, opening)| allowed.count_moves(opening).unwrap_or(0))
 }
 
 /// Decodes a proof into its recording and the moment up to which it is checked. The error is a message for the user.

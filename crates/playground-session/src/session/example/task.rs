@@ -1,6 +1,6 @@
 //! What the current caption asks the user to achieve.
 
-use raft_sim::{Moment, Recording, Timeline};
+use raft_sim::{Moment, Timeline};
 
 use super::goals::{Goals, solved_before};
 use super::puzzle::PuzzleAttempt;
@@ -21,13 +21,18 @@ impl Task {
         is_just_met
     }
 
-    /// The first moment, up to time `us`, at which the goals will be met. `None` if they are met already.
-    pub(super) fn met_before(&mut self, recording: &Recording, us: u64) -> Option<Moment> {
+    /// The first moment, up to time `us`, at which the picture will show the goals met. `None` if it does already.
+    pub(super) fn met_before(&mut self, timeline: &Timeline, us: u64) -> Option<Moment> {
+        if let Task::Puzzle(attempt) = self
+            && let Some(solved) = attempt.solved_at(timeline)
+        {
+            return (solved.at.0 <= us).then_some(solved);
+        }
         let goals = self.goals_mut();
         if goals.are_met() {
             return None;
         }
-        solved_before(&mut goals.judge, recording, us)
+        solved_before(&mut goals.judge, timeline.recording(), us)
     }
 
     /// How much of each goal is met, in percent.

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use playground_model::example::ExampleKind;
 use playground_model::{Action, Selection};
-use raft_sim::{Moment, Recording, Timeline, World};
+use raft_sim::{Moment, Timeline, World};
 
 use super::ActiveExample;
 use crate::session::example::goals::Goals;
@@ -64,9 +64,9 @@ impl ActiveExample {
         }
     }
 
-    /// The first moment, up to time `us`, at which the goals that are still open will be met.
-    pub(crate) fn goals_met_before(&mut self, recording: &Recording, us: u64) -> Option<Moment> {
-        self.task.as_mut()?.met_before(recording, us)
+    /// The first moment, up to time `us`, at which playback should pause because the goals are met.
+    pub(crate) fn goals_met_before(&mut self, timeline: &Timeline, us: u64) -> Option<Moment> {
+        self.task.as_mut()?.met_before(timeline, us)
     }
 
     /// Judges the goals at the cursor. If they have just been met, playback pauses, and a tour goes on to its next
@@ -80,7 +80,10 @@ impl ActiveExample {
         if !is_just_met {
             return;
         }
-        bench.playhead.pause();
+        // Playback goes on until the picture shows the solution.
+        if !matches!(task, Task::Puzzle(attempt) if attempt.solved_at(bench.timeline()).is_some()) {
+            bench.playhead.pause();
+        }
         match task {
             Task::TourStep(_) => {
                 self.arrive_at_stop();
