@@ -51,13 +51,18 @@ impl Picture {
         let distance = half_bar + GAP + half_label;
         let spots = [1.0, -1.0].map(|side| Rect::around(barrier.at + along_bar * (side * distance), width, height));
 
+        // A label that names two servers would seem to be wrong on another cut link.
+        let is_on_other_cut = |spot: &Rect| {
+            let mut others = barriers.iter().filter(|&other| other != barrier);
+            others.any(|other| spot.is_crossed_by(self.ring.center(other.from), self.ring.center(other.to)))
+        };
         let is_clear = |spot: &Rect| {
             let covers_bar = barriers.iter().any(|other| spot.distance(other.at) < half_bar);
             self.ring.is_free(*spot) && !covers_bar && placed.iter().all(|label| !label.bounds().overlaps(*spot))
         };
         let spot = spots
             .into_iter()
-            .filter(is_clear)
+            .filter(|spot| is_clear(spot) && !(barrier.is_one_way && is_on_other_cut(spot)))
             .min_by_key(|&spot| self.ring.is_on_link(spot))?;
         Some(Label {
             halo: Some(STAGE),

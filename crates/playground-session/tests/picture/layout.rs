@@ -121,6 +121,41 @@ fn chinese_labels_are_clear_at_every_stop() {
     assert_labels_are_clear(Lang::Zh);
 }
 
+/// As in the replay of the experiment on downtime, no message reaches one of the servers.
+#[test]
+fn the_label_of_a_one_way_cut_is_not_on_another_cut_link() {
+    let mut labels = 0;
+    for deaf in 1..=5 {
+        let others: Vec<u64> = (1..=5).filter(|&server| server != deaf).collect();
+        let cuts = others.iter().map(|from| format!("at 1 ms: cut S{from} -> S{deaf}"));
+        let mut session = session_at(&cuts.collect::<Vec<_>>().join("\n"), 2);
+        for (size, lang) in SIZES.into_iter().flat_map(|size| [(size, Lang::En), (size, Lang::Zh)]) {
+            let words = words(&draw(&mut session, &still(size, lang)));
+            let Some(label) = words.iter().find(|word| word.text.contains('→')) else {
+                continue;
+            };
+            labels += 1;
+            let center = |server: u64| {
+                let name = words.iter().find(|word| word.text == format!("S{server}"));
+                name.unwrap().bounds.center()
+            };
+            for &from in others
+                .iter()
+                .filter(|from| !label.text.starts_with(&format!("S{from}")))
+            {
+                // A server's name is above its center, so allow for half a line.
+                let core = label.bounds.grown(-5.0);
+                assert!(
+                    !core.is_crossed_by(center(from), center(deaf)),
+                    "{} at {size:?}",
+                    label.text
+                );
+            }
+        }
+    }
+    assert!(labels >= 50, "most pictures have room for a label: {labels}");
+}
+
 /// Every text in the picture, with the message that it belongs to.
 pub(crate) fn texts(picture: &Picture, scene: &Scene, marks: &[Mark]) -> Vec<Word> {
     let mut words = labels_in(picture.barriers(&scene.links), Point::ORIGIN, None);

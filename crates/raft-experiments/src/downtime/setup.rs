@@ -138,7 +138,9 @@ impl Setup {
             let to = followers[written - 1];
             self.cluster.command(Command::Cut { from: leader, to });
             let client = ClientId(written as u64);
-            self.cluster.command(Command::put(client, "x", "y").to(leader));
+            // Each write has its own value, so that the replay shows how the logs differ.
+            self.cluster
+                .command(Command::put(client, "x", written.to_string()).to(leader));
             let end = Index(agreed.0 + written as u64);
             let is_replicated = |world: &World| followers[written..].iter().all(|&id| last_index(world, id) == end);
             self.advance_until("a longer log", is_replicated);
@@ -219,6 +221,18 @@ fn shuffle<T>(items: &mut [T], random: &mut Random) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn each_write_has_its_own_value() {
+        let recording = crash_leader(DowntimeSettings::PAPER, 1).code().recording;
+        let operations = recording.commands.iter().filter_map(|(_, command)| match command {
+            Command::Ask { operation, .. } => Some(operation),
+            _ => None,
+        });
+        let operations: Vec<_> = operations.collect();
+        assert_eq!(operations.len(), 3);
+        assert!(operations.windows(2).all(|pair| pair[0] != pair[1]));
+    }
 
     /// Checks that the state after the last heartbeat matches the module's documentation.
     #[test]
