@@ -109,5 +109,4 @@ crate::texts! {
     // With a rule switched off, only the facts are certain.
     news(what: crate::Text) = "{what}.", "{what}。";
     violated(guarantee: crate::Text) = "A guarantee has been violated: {guarantee}.", "有一条保证被破坏了：{guarantee}。";
-    stalled(stall: crate::Text) = "{stall}.", "{stall}。";
 }

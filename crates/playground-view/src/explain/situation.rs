@@ -129,7 +129,7 @@ fn news_headline(scene: &Scene, layers: Layers) -> Headline {
                 .as_ref()
                 .and_then(|violation| violation.stall.clone())
             {
-                Some(stall) => words::stalled(stall),
+                Some(stall) => words::news(stall),
                 None => words::violated(property.name.clone()),
             },
             detail: latest,

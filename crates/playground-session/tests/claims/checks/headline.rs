@@ -76,7 +76,6 @@ pub(super) const HEADLINE: Table = &[
     ("committed_on_retry", committed_on_retry),
     ("committed_elsewhere", committed_on_retry),
     ("violated", violated),
-    ("stalled", violated),
 ];
 
 /// The headline texts that have no check. `news` only quotes a line from the list of events, which is checked there.
