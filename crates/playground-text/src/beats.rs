@@ -112,6 +112,9 @@ crate::texts! {
     campaigns(who: List) = "{who} {who|times|time} out and {who|asks|ask} for votes.", "{who} 超时，请求投票。";
     campaigns_in(who: List, term) = "{who} {who|times|time} out and {who|asks|ask} for votes in term {term}.",
         "{who} 超时，在任期 {term} 请求投票。";
+    /// For a picture without vote requests.
+    becomes_candidate(who: List) = "{who} {who|times|time} out and {who|becomes a candidate|become candidates}.",
+        "{who} 超时，成为 Candidate。";
     campaigns_again(who: List, term) = "{who} {who|has|have} not won and {who|tries|try} again in term {term}.",
         "{who} 没能当选，在任期 {term} 再试一次。";
     campaigns_after_wait(who: List) = "{who} {who|finishes|finish} waiting and {who|asks|ask} for votes.", "{who} 等待结束，请求投票。";
@@ -180,6 +183,9 @@ crate::texts! {
         "{who} 的条目 {index} 对不上，拒绝 {whom} 的请求。";
     goes_back(who: List, whom: List, index) = "{who} goes back and sends {whom} its log from entry {index}.",
         "{who} 往回退，从条目 {index} 起重发给 {whom}。";
+    /// For a picture without terms and replies.
+    sends_what_is_missing(who: List, whom: List) = "{who} sends {whom} what {whom|it has|they have} missed.",
+        "{who} 给 {whom} 补发错过的内容。";
     commits(who: List, things: List) = "Once a majority has {things}, {who} commits {things|it|them}.", "过半节点存下{things}后，{who} 提交。";
     commits_range(who: List, things: List) = "With copies on a majority, {who} commits {things}.", "副本已经过半，{who} 提交{things}。";
     commits_lost_copy(who: List, things: List) = "{who} commits {things}, counting a copy that is gone.", "{who} 算上一个已丢失的副本，提交了{things}。";

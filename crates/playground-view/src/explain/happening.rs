@@ -423,6 +423,11 @@ impl What {
     }
 }
 
+/// Whether a picture with these layers shows how a follower checks its log: by the entries' terms, or by its reply.
+fn shows_log_checks(layers: Layers) -> bool {
+    layers.has(Layer::Terms) || layers.has(Layer::Replies)
+}
+
 impl Happening {
     pub fn weight(&self) -> Weight {
         match self.violates {
@@ -444,6 +449,7 @@ impl Happening {
     pub fn is_visible(&self, layers: Layers) -> bool {
         use What::*;
         let needed_layer = match self.what {
+            RejectsGap { .. } | RejectsConflict { .. } if !shows_log_checks(layers) => return false,
             LinkTakes(_) | Sets(_) | AreLost => Some(Layer::Links),
             HearsHeartbeat => Some(Layer::Heartbeats),
             Votes { .. } | Denies(_) | IgnoresOutsider => Some(Layer::Elections),

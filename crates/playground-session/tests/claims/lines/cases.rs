@@ -7,6 +7,10 @@ use raft_sim::Moment;
 use super::audience::Audience;
 use super::jury::Jury;
 
+/// The picture has no terms, replies or vote requests, like the tutorial's first figures.
+const FEW_LAYERS: &str = "layers: roles logs entries\nservers: 3\nat 0 ms: crash S2, S3; write x=1 to S1\n\
+    +50 ms: restart S3\nwhen S1 got rejection from S3: say: Behind.\n+50 ms: crash S1\nwhen S3 is a candidate:";
+
 /// Scripts for the lines that the random runs rarely show.
 pub(super) const RARE: &[&str] = &[
     "at 0 ms: set heartbeat to 50 ms\n+1 ms: set election timeout to 200 to 400 ms\n+1 ms: set heartbeat of S2: 40 ms",
@@ -16,6 +20,7 @@ pub(super) const RARE: &[&str] = &[
     "servers: 2\nlatency: 10 ms\nat 0 ms: write x=1 to S1\n+26 ms: erase the disk of S2\n+20 ms:",
     "servers: 3\nlog of S1: 1 3\nlog of S2: 1 2\nlog of S3: 1\nterm of S3: 3\nat 1 ms: say: Elected.\n+20 ms:",
     "layers: -commits\nat 0 ms: write x=1 to S1\n+16 ms: say: Sent.\n+200 ms:",
+    FEW_LAYERS,
     "disk of S1: 100 ms\nservers: 2\nwithout: persist-before-acknowledge\nat 0 ms: write x=1 to S1\n+60 ms:",
     "latency: 10 ms\nat 0 ms: time out S2\n+18 ms: time out S2\n+1 ms: say: Again.\n+7 ms:",
     "latency: 10 ms\nwithout: match-vote-term\nat 0 ms: time out S2\n+18 ms: time out S2\n+15 ms:",
@@ -238,6 +243,17 @@ fn faults_of_messages_and_awaited_details_are_told() {
         &[
             "The network delays a message from S1 to S2.",
             "S2 lacks entry 2 and rejects S1’s request.",
+        ],
+    );
+}
+
+#[test]
+fn a_figure_with_few_layers_is_told_without_indexes_and_votes() {
+    check_told(
+        FEW_LAYERS,
+        &[
+            "S1 sends S3 what it has missed.",
+            "S3 times out and becomes a candidate.",
         ],
     );
 }

@@ -5,10 +5,10 @@ use playground_text::{Text, beats as words, headline, story};
 use raft_core::Rule;
 use raft_sim::Property;
 
-use super::{Answer, Deed, Denial, Happening, Load, Prelude, Recipients, What};
+use super::{Answer, Deed, Denial, Happening, Load, Prelude, Recipients, What, shows_log_checks};
 
 impl Happening {
-    /// Its line. It avoids terms and commits where the layers hide them, as in the tutorial's first figures.
+    /// Its line. It avoids what the layers hide, such as terms and commits in the tutorial's first figures.
     pub fn line(&self, layers: Layers) -> Text {
         let line = self.sentence(layers);
         match self.violates {
@@ -25,6 +25,7 @@ impl Happening {
         let things = self.things.clone();
         let has_terms = layers.has(Layer::Terms);
         let has_commits = layers.has(Layer::Commits);
+        let has_elections = layers.has(Layer::Elections);
         let is_one_link = who.len() == 1 && whom.len() == 1;
         match self.what.clone() {
             What::Crashes => words::crashes(who),
@@ -84,6 +85,7 @@ impl Happening {
             What::UsesLease => words::uses_lease(who),
 
             What::Campaigns { term, after } => match after {
+                Prelude::Timeout | Prelude::Timeouts if !has_elections => words::becomes_candidate(who),
                 Prelude::Timeout if has_terms => words::campaigns_in(who, term),
                 Prelude::Timeout | Prelude::Timeouts => words::campaigns(who),
                 Prelude::StalledDisk => words::campaigns_on_stalled_disk(who),
@@ -136,7 +138,8 @@ impl Happening {
             What::RejectsOldLeader { term } => words::rejects_old_leader(who, term, whom),
             What::RejectsGap { index } => words::rejects_gap(who, index, whom),
             What::RejectsConflict { index } => words::rejects_conflict(who, index, whom),
-            What::GoesBack { index } => words::goes_back(who, whom, index),
+            What::GoesBack { index } if shows_log_checks(layers) => words::goes_back(who, whom, index),
+            What::GoesBack { .. } => words::sends_what_is_missing(who, whom),
             What::Commits(Load::Members) => words::commits_members(who),
             What::Commits(_) if self.entries.len() > things.len() => words::commits_range(who, things),
             What::Commits(_) => words::commits(who, things),

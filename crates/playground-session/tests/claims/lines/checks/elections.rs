@@ -13,6 +13,9 @@ pub(super) const CHECKS: Table = &[
     ("campaigns_in", |oracle, fact| {
         times_out(oracle, fact) && asks_for_votes(oracle, fact) && enters_term(oracle, fact)
     }),
+    ("becomes_candidate", |oracle, fact| {
+        times_out(oracle, fact) && oracle.now.is_candidate(fact.who())
+    }),
     ("campaigns_again", |oracle, fact| {
         oracle.before.is_candidate(fact.who()) && oracle.now.is_candidate(fact.who()) && enters_term(oracle, fact)
     }),

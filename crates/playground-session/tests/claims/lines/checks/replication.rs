@@ -52,6 +52,10 @@ pub(super) const CHECKS: Table = &[
         };
         hears(oracle, fact) && goes_back(oracle, fact) && oracle.replies(fact.who(), starts_there)
     }),
+    ("sends_what_is_missing", |oracle, fact| {
+        let has_entries = |body: &Body<_>| matches!(body, Body::AppendEntries(request) if !request.entries.is_empty());
+        hears(oracle, fact) && goes_back(oracle, fact) && oracle.replies(fact.who(), has_entries)
+    }),
     ("commits", commits_with_majority),
     ("commits_range", commits_with_majority),
     ("commits_lost_copy", |oracle, fact| {
