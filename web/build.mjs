@@ -32,7 +32,15 @@ const STYLE_FOLDERS = ["ui", "menus", "ring", "logs", "time", "guide", "page"];
 // Other sheets override these, so they come first.
 const BASE_SHEETS = ["ui/base.css", "guide/panel.css", "ui/popover.css"];
 // The tutorial's sheets in `learn/`, in cascade order.
-const TUTORIAL_SHEETS = ["learn.css", "figures.css", "exercises.css", "wide-screen.css", "fallbacks.css", "marks.css"];
+const TUTORIAL_SHEETS = [
+  "learn.css",
+  "figures.css",
+  "exercises.css",
+  "controls.css",
+  "wide-screen.css",
+  "fallbacks.css",
+  "marks.css",
+];
 // The scenario editor, the class grader and the clip exporter are loaded on demand. Maps each to its source folder.
 const TOOLS = { "editor.js": "teaching", "class.js": "teaching", "clip.js": "clips" };
 // The files that only our own articles need. `raft-playground copy` leaves them out when it copies the playground.

@@ -100,7 +100,8 @@ test("each step continues where the previous one ends, and no frame shows an ear
   test.slow();
   // The Chinese tutorial has the English one's commands, and one more figure.
   await openTutorial(page, "learn.zh.html");
-  const ids = await page.locator("raft-playground[at]").evaluateAll((all) => all.map(({ id }) => id));
+  // The figure of the rules has no story: its steps act on whatever the reader has made of the cluster.
+  const ids = await page.locator("raft-playground[at]:not(#all)").evaluateAll((all) => all.map(({ id }) => id));
   let checkedSteps = 0;
   for (const id of ids) {
     const steps = await stepsOf(page, id);
@@ -164,9 +165,9 @@ test("a sentence names each server with its own term, at every moment of a split
 
 test("figures load when the reader scrolls near them, and pause off screen @firefox", async ({ page, watch }) => {
   await openTutorial(page, "learn.html");
-  const { scene } = await reachFigure(page, "timers");
-  await expect(scene.locator("figcaption")).toContainText("S1 is the leader.");
-  await scene.getByRole("button", { name: t("controls.play"), exact: true }).click();
+  const timers = await reachFigure(page, "timers");
+  await expect(timers.scene.locator("figcaption")).toContainText("S1 is the leader.");
+  await timers.shape(5).click();
 
   // The figure "deaf" is far down the page, so it has not loaded yet.
   await expect(page.locator("#deaf .playground")).toHaveCount(0);

@@ -11,8 +11,19 @@
 //
 // This script counts the guesses in `data-turn`, and puts the outcome in `data-verdict`.
 
-import { evaluateConditions, fillPlaceholders, playgroundOf, queryAll, sceneOf, sentencesOf } from "./parts.js";
+import {
+  commandsOf,
+  evaluateConditions,
+  fillPlaceholders,
+  playgroundOf,
+  queryAll,
+  sceneOf,
+  sentencesOf,
+  stepsOf,
+  withoutPlayback,
+} from "./parts.js";
 import { noteDone, showProgress } from "./progress.js";
+import { showWithFigure } from "./scrolling.js";
 
 /**
  * The guesses whose figure was last told to play to their `data-needs`.
@@ -23,10 +34,9 @@ const preparedGuesses = new WeakSet();
 export function attachExerciseListeners() {
   showProgress();
   for (const exercise of queryAll(document, ".exercise[data-run]")) {
-    const choices = queryAll(exercise, ":scope > button");
-    for (const choice of choices) {
+    for (const choice of choicesOf(exercise)) {
       choice.ariaPressed = "false";
-      choice.addEventListener("click", () => runGuess(exercise, choices, choice));
+      choice.addEventListener("click", () => runGuess(exercise, choice));
     }
   }
 
@@ -48,6 +58,26 @@ export function attachExerciseListeners() {
 }
 
 /**
+ * Plays a guess for a reader who has not chosen.
+ * @param {HTMLElement} exercise
+ */
+export function revealAnswer(exercise) {
+  runGuess(exercise, undefined);
+}
+
+/**
+ * Jumps to the verdict of a guess that is playing.
+ * @param {HTMLElement} exercise
+ */
+export function finishGuess(exercise) {
+  const chosen = choicesOf(exercise).find(({ ariaPressed }) => ariaPressed === "true");
+  runGuess(exercise, chosen, withoutPlayback(commandsOf(exercise)));
+}
+
+/** @param {HTMLElement} exercise */
+const choicesOf = (exercise) => queryAll(exercise, ":scope > button");
+
+/**
  * Disables a guess until the reader presses the command that prepares it. The reader can then answer while that command
  * still plays, because `data-run` sets its own scene.
  * @param {HTMLElement} exercise
@@ -55,8 +85,9 @@ export function attachExerciseListeners() {
 function awaitPreparation(exercise) {
   setChoicesEnabled(exercise, false);
   const scene = sceneOf(exercise);
-  const preparation = queryAll(scene, ":is(.text, legend) [commandfor]").at(-1);
-  for (const command of queryAll(scene, "[commandfor]")) {
+  const steps = stepsOf(scene);
+  const preparation = steps[steps.indexOf(exercise) - 1];
+  for (const command of queryAll(scene, "[commandfor], .start-again")) {
     command.addEventListener("click", (event) => {
       if (command === preparation) preparedGuesses.add(exercise);
       else preparedGuesses.delete(exercise);
@@ -94,32 +125,34 @@ async function judgeGoal({ target }) {
  * @param {boolean} isReady
  */
 function setChoicesEnabled(exercise, isReady) {
-  for (const choice of queryAll(exercise, ":scope > button")) choice.toggleAttribute("disabled", !isReady);
+  for (const choice of choicesOf(exercise)) choice.toggleAttribute("disabled", !isReady);
   showVerdict(exercise, isReady ? "open" : "early");
 }
 
 /**
- * Handles a click on a choice: runs the exercise's commands, judges the guess and reveals the explanation.
+ * Runs a guess's commands, judges the reader's choice and reveals the explanation.
  * @param {HTMLElement} exercise
- * @param {HTMLElement[]} choices
- * @param {HTMLElement} chosen
+ * @param {HTMLElement | undefined} chosen
+ * @param {string} commands
  */
-async function runGuess(exercise, choices, chosen) {
+async function runGuess(exercise, chosen, commands = commandsOf(exercise)) {
   await customElements.whenDefined("raft-playground");
   const playground = playgroundOf(exercise);
   if (!playground) return;
 
+  const choices = choicesOf(exercise);
   const turn = String(Number(exercise.dataset.turn ?? 0) + 1);
   exercise.dataset.turn = turn;
   for (const choice of choices) {
     choice.ariaPressed = String(choice === chosen);
     choice.classList.remove("true");
+    choice.removeAttribute("disabled");
   }
   showVerdict(exercise, "running");
   playground.closest("figure")?.scrollIntoView({ block: "nearest" });
 
   try {
-    await playground.command(exercise.dataset.run ?? "");
+    await playground.command(commands);
     const holds = await evaluateConditions(playground, choices);
     const trueChoices = choices.filter((_, index) => holds[index]);
     if (trueChoices.length === 1) showAnswer(exercise, trueChoices[0], chosen);
@@ -133,14 +166,18 @@ async function runGuess(exercise, choices, chosen) {
 /**
  * @param {HTMLElement} exercise
  * @param {HTMLElement} answer The choice that came true.
- * @param {HTMLElement} chosen The reader's choice.
+ * @param {HTMLElement | undefined} chosen The reader's choice.
  */
 function showAnswer(exercise, answer, chosen) {
   answer.classList.add("true");
-  showVerdict(exercise, answer === chosen ? "right" : "wrong", { answer: answer.textContent });
-  // On a phone, showing the figure has pushed the verdict off the screen.
-  exercise.querySelector("output")?.scrollIntoView({ block: "nearest" });
+  const judgement = answer === chosen ? "right" : "wrong";
+  showVerdict(exercise, chosen ? judgement : "revealed", { answer: answer.textContent });
   revealExplanation(exercise);
+
+  // A reader who has scrolled on in the meantime is not called back.
+  const { top, bottom } = exercise.closest(".scene")?.querySelector("figure")?.getBoundingClientRect() ?? new DOMRect();
+  const [verdict, explanation] = queryAll(exercise, "output, details");
+  if (bottom > innerHeight / 2 && top < innerHeight / 2) showWithFigure(explanation, verdict);
 }
 
 /**
@@ -180,10 +217,10 @@ function judgeEvent(exercise, detail) {
 }
 
 /**
- * Shows the verdict's sentence from the `#verdicts` template. A solution or a judged guess, even a wrong one, marks the
- * section as done.
+ * Shows the verdict's sentence from the `#verdicts` template. A solution or an answered guess, even a wrong one, marks
+ * the section as done.
  * @param {HTMLElement} exercise
- * @param {"early" | "open" | "running" | "right" | "wrong" | "unclear" | "failed" | "solved" | "not-yet"} verdict
+ * @param {"early" | "open" | "running" | "right" | "wrong" | "revealed" | "unclear" | "failed" | "solved" | "not-yet"} verdict
  * @param {Record<string, unknown>} [values] The values for the sentence's placeholders.
  */
 function showVerdict(exercise, verdict, values = {}) {
@@ -192,5 +229,5 @@ function showVerdict(exercise, verdict, values = {}) {
   const text = fillPlaceholders(sentence, values);
   if (output.textContent !== text) output.textContent = text;
   exercise.dataset.verdict = verdict;
-  if (["right", "wrong", "solved"].includes(verdict)) noteDone(exercise.closest("section")?.id ?? "");
+  if (["right", "wrong", "revealed", "solved"].includes(verdict)) noteDone(exercise.closest("section")?.id ?? "");
 }

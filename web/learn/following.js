@@ -49,12 +49,25 @@ async function updateScene(playground) {
   output.classList.toggle("past-line", snapshot.subtitle?.past ?? isLingering);
   const text = snapshot.subtitle?.text ?? fillPlaceholders(firstTrueSentence, placeholderValues(snapshot));
   if (!isLingering && output.textContent !== text) output.textContent = text;
+  showRuleWarning(output, snapshot.rulesOff.length > 0);
 
   const currentStage = stagesReached.lastIndexOf(true);
   for (const [index, stage] of stages.entries()) {
     stage.classList.toggle("passed", Boolean(stagesReached[index]));
     stage.ariaCurrent = index === currentStage ? "step" : null;
   }
+}
+
+/**
+ * Warns beside a caption that the cluster is not running Raft, so that nobody blames Raft.
+ * @param {HTMLElement} output
+ * @param {boolean} isRuleOff
+ */
+function showRuleWarning(output, isRuleOff) {
+  const shown = output.parentElement?.querySelector(".rule-off");
+  const [warning] = sentencesOf(document.querySelector("#rule-off"));
+  if (!isRuleOff) shown?.remove();
+  else if (!shown) output.after(warning.cloneNode(true));
 }
 
 /**

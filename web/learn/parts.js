@@ -20,6 +20,28 @@ export const sceneOf = (part) => (part instanceof Element ? part.closest(".scene
 export const playgroundOf = (part) => sceneOf(part)?.querySelector("raft-playground");
 
 /**
+ * A scene's ▸ buttons and guesses, in reading order. A guess comes after a button in its question, and before one in
+ * its explanation.
+ * @param {Element | null} scene
+ */
+export const stepsOf = (scene) =>
+  queryAll(scene, "[commandfor], legend + button").map((button) =>
+    button.hasAttribute("commandfor") ? button : /** @type {HTMLElement} */ (button.parentElement),
+  );
+
+/** @param {HTMLElement} step */
+export const isGuess = (step) => "run" in step.dataset;
+
+/** @param {HTMLElement} step */
+export const commandsOf = (step) => step.dataset.run ?? step.getAttribute("command") ?? "";
+
+/**
+ * Commands that reach the same result at once.
+ * @param {string} commands
+ */
+export const withoutPlayback = (commands) => commands.replaceAll("--until=", "--skip-to=");
+
+/**
  * The sentences in a `<template>`.
  * @param {Element | null} template
  */

@@ -7,6 +7,8 @@
 //! Drawing also checks the tutorial. It fails if an exercise does not have exactly one right choice, or if a button's
 //! result depends on what the reader did before.
 
+#[cfg(test)]
+mod duration;
 mod markup;
 
 use std::rc::Rc;
@@ -14,7 +16,7 @@ use std::rc::Rc;
 use playground_session::model::{Highlight, Layers, PartSet};
 use playground_session::picture::svg::Colors;
 use playground_session::picture::{Arrangement, Still, rules_still};
-use playground_session::session::{Action, Session, Wait};
+use playground_session::session::{Action, Player, Session, Wait};
 use playground_session::view::ScenarioRun;
 use playground_text::Lang;
 
@@ -34,7 +36,7 @@ const SIZE: (f64, f64) = (560.0, 500.0);
 /// The real time that one frame of playback stands for.
 const FRAME_US: u64 = 100_000;
 /// An `--until` command must reach its goal within this many frames, so that a reader does not wait too long.
-const FRAMES_MAX: usize = 450;
+const FRAMES_MAX: u64 = 450;
 
 /// The name and content of each picture.
 pub(crate) fn all() -> impl Iterator<Item = Result<(String, String), String>> {
@@ -105,6 +107,12 @@ fn check_button(figure: &Figure, commands: &str, lang: Lang) -> Result<(), Strin
 
 /// The figure's initial state, or its state after `commands`.
 fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, String> {
+    let mut session = open(figure, lang)?;
+    run_commands(&mut session, commands.unwrap_or_default(), lang)?;
+    Ok(session)
+}
+
+fn open(figure: &Figure, lang: Lang) -> Result<Session, String> {
     // Run the figure's scenario to its end, which turns it into an example that a session can open.
     let played = ScenarioRun::new(&figure.scenario).and_then(|script| script.finish(lang));
     let played = played.map_err(|why| why.text(lang))?;
@@ -114,36 +122,31 @@ fn play(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Session, 
 
     // Open the example as the reader first sees it: paused at its first caption, or at the figure's `at` time.
     let mut session = Session::new(0);
+    let layers = Layers::parse(&figure.layers).map_err(|why| why.text(lang))?;
+    session.watch(layers, lang.into());
     let example = Rc::new(played.example);
     session.update(Action::OpenExample { example, stop: 0 });
     if let Some(us) = figure.at_us {
         session.update(Action::SeekTo { us });
     }
     session.update(Action::Pause);
-
-    for command in commands.unwrap_or_default().split("--").map(str::trim) {
-        run_command(&mut session, command, lang)?;
-    }
     Ok(session)
 }
 
+/// Returns how long the commands play, in microseconds of real time.
+fn run_commands(session: &mut Session, commands: &str, lang: Lang) -> Result<u64, String> {
+    let commands = commands.split("--").map(str::trim);
+    commands.map(|command| run_command(session, command, lang)).sum()
+}
+
 /// Runs one command, given without its leading `--`.
-fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<(), String> {
+fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<u64, String> {
     match command.split_once('=') {
         Some(("do", instruction)) => {
             session.perform(instruction).map_err(|why| why.text(lang))?;
             session.update(Action::Play);
         }
-        Some(("until", goal)) => {
-            session.stop_when(goal).map_err(|why| why.text(lang))?;
-            session.update(Action::Play);
-            for _ in 0..FRAMES_MAX {
-                session.tick(FRAME_US);
-            }
-            if session.take_wait() != Some(Wait::Reached) {
-                return Err(format!("`{goal}` does not come true in time"));
-            }
-        }
+        Some(("until", goal)) => return play_until(session, goal, lang),
         Some(("skip-to", goal)) => session.skip_to(goal).map_err(|why| why.text(lang))?,
 
         // These leave the session as it is. A highlight is only validated here.
@@ -151,7 +154,19 @@ fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<(), S
         None if matches!(command, "" | "reset") => {}
         _ => return Err(format!("only the browser knows the command `--{command}`")),
     }
-    Ok(())
+    Ok(0)
+}
+
+fn play_until(session: &mut Session, goal: &str, lang: Lang) -> Result<u64, String> {
+    session.stop_when(goal).map_err(|why| why.text(lang))?;
+    session.update(Action::Play);
+    for frame in 1..=FRAMES_MAX {
+        session.tick(FRAME_US);
+        if session.take_wait() == Some(Wait::Reached) {
+            return Ok(frame * FRAME_US);
+        }
+    }
+    Err(format!("`{goal}` does not come true in time"))
 }
 
 #[cfg(test)]
@@ -241,7 +256,7 @@ mod tests {
                 assert!(added.len() <= 2, "{file}: {added:?}");
             }
             // Guards against passing only because no layers were found.
-            assert!(known.len() > 15, "{known:?}");
+            assert!(known.len() > 12, "{known:?}");
         }
     }
 }

@@ -11,7 +11,7 @@ use playground_session::picture::{Sample, sample};
 use playground_text::Lang;
 
 /// The values of `data-sign`. None of these signs contains words, so both languages use the same drawings.
-const SIGNS: [(&str, Sign); 15] = [
+const SIGNS: [(&str, Sign); 14] = [
     ("leader", Sign::Role(Role::Leader)),
     ("candidate", Sign::Role(Role::Candidate)),
     ("pre-candidate", Sign::Role(Role::PreCandidate)),
@@ -25,7 +25,6 @@ const SIGNS: [(&str, Sign); 15] = [
     ("client", Sign::Client),
     ("wall", Sign::Wall),
     ("cut", Sign::LinkCut),
-    ("match-index", Sign::MatchIndex),
     ("next-index", Sign::NextIndex),
 ];
 

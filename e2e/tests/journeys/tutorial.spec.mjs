@@ -21,14 +21,12 @@ import { FIGURES } from "./tutorial-figures.mjs";
 const LANGUAGES = {
   en: {
     file: "learn.html",
-    play: t("controls.play"),
     run: t("experiments.run"),
     shared: "they share S2.",
     oneVote: startingWith(t("clauses.one_vote")),
   },
   zh: {
     file: "learn.zh.html",
-    play: zh("controls.play"),
     run: zh("experiments.run"),
     shared: "都包含 S2。",
     oneVote: startingWith(zh("clauses.one_vote")),
@@ -106,7 +104,7 @@ async function readFigures(page, lang, stop, { first, last }) {
     const isInLanguage = Boolean(FIGURES[id].words[0][lang]);
     if (!isInLanguage) continue;
     await tryFigure(page, lang, stop, id);
-    if (id === "ballot") await solvePuzzle(page, LANGUAGES[lang], stop);
+    if (id === "ballot") await solvePuzzle(page, stop);
   }
 }
 
@@ -139,7 +137,7 @@ async function tryFigure(page, lang, stop, id) {
 
   // Some guesses are disabled until a certain word has been pressed.
   if (setupWord !== undefined) {
-    await figure.press(figure.scene.locator("figcaption button"));
+    await figure.press(figure.scene.locator(".start-again"));
     await expect(figure.choices.first(), `${id}: the figure cannot answer the guess yet`).toBeDisabled();
     await pressAndCheckWord(setupWord);
   }
@@ -153,8 +151,8 @@ async function tryFigure(page, lang, stop, id) {
   }
   await stop(`the guess of ${id}`, figure.scene);
 
-  // Disturb the cluster. The figure "mend" shows only logs, so it has no servers to click.
-  if (triesBothOrders && id !== "mend") await figure.crashMajority();
+  // Disturb the cluster. Figures that show only logs have no ring to click in.
+  if (triesBothOrders && !["mend", "old"].includes(id)) await figure.crashMajority();
 
   // Press the words in reading order, alternating between the mouse and the keyboard.
   for (const index of words.keys()) {
@@ -173,12 +171,12 @@ async function pickMajorities(page, labels) {
 }
 
 /** Solves the puzzle in the figure "next" by clicking S1 and letting the cluster run. */
-async function solvePuzzle(page, labels, stop) {
+async function solvePuzzle(page, stop) {
   const figure = await Figure.reach(page, "next");
   await expect(figure.host.locator(".example")).toBeVisible();
   await expect(figure.exercise).not.toHaveAttribute("data-verdict");
   await figure.shape(1).click();
-  await figure.button(labels.play).click();
+  await figure.scene.locator(".controls .play").click();
   await expect(figure.exercise).toHaveAttribute("data-verdict", "solved");
   await stop("the solved puzzle", figure.scene);
 }
@@ -200,7 +198,7 @@ async function breakTheRules(page, labels) {
   await expect(figure.exercise).not.toHaveAttribute("data-verdict");
 
   // With the one-vote rule off, the same word solves it.
-  await figure.press(figure.scene.locator("figcaption button"));
+  await figure.press(figure.scene.locator(".start-again"));
   expect((await figure.snapshot()).playing).toBe(false);
   await figure.host.getByRole("switch", { name: labels.oneVote }).click();
   await figure.press(timeOut);

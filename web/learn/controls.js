@@ -1,0 +1,148 @@
+// The row of buttons below each figure, which is a copy of the article's `#controls` template. Its main button,
+// Continue, leads through the scene's story and then on to the next scene.
+//
+// A button has all its labels in the template, each with a `data-for` that names when it is shown.
+
+import { finishGuess, revealAnswer } from "./exercises.js";
+import { commandsOf, isGuess, playgroundOf, queryAll, sceneOf, withoutPlayback } from "./parts.js";
+import { readOn, showStep } from "./scrolling.js";
+import { Story } from "./story.js";
+
+export function addControls() {
+  const template = /** @type {HTMLTemplateElement} */ (document.querySelector("#controls"));
+  /** @type {Map<Element | null, Controls>} */
+  const controlsByScene = new Map();
+  for (const scene of queryAll(document, ".scene:not(:has(raft-experiment))")) {
+    scene.querySelector("figure")?.append(template.content.cloneNode(true));
+    controlsByScene.set(scene, new Controls(scene));
+  }
+
+  // Listen on the document: a listener on the element would load it before the reader scrolls near.
+  for (const name of ["raft-change", "raft-error"]) {
+    document.addEventListener(name, (event) => {
+      controlsByScene.get(sceneOf(event.target))?.follow(/** @type {CustomEvent} */ (event));
+    });
+  }
+}
+
+class Controls {
+  #scene;
+  #story;
+  /** A figure that is only a drawing has none. */
+  #playground;
+  #isPlaying = false;
+  #playButton;
+  #continueButton;
+
+  /** @param {HTMLElement} scene */
+  constructor(scene) {
+    this.#scene = scene;
+    this.#story = new Story(scene);
+    this.#playground = playgroundOf(scene);
+    for (const step of this.#story.steps) {
+      const buttons = isGuess(step) ? queryAll(step, ":scope > button") : [step];
+      for (const button of buttons) button.addEventListener("click", () => this.#start(step));
+    }
+    this.#playground?.addEventListener("click", () => {
+      this.#story.stray();
+      this.#update();
+    });
+
+    const [startButton, playButton, continueButton] = queryAll(scene, ".controls button");
+    startButton.hidden = this.#story.steps.length === 0;
+    startButton.addEventListener("click", () => this.#startAgain());
+    playButton.addEventListener("click", () => this.#playOrPause());
+    continueButton.addEventListener("click", () => this.#continue());
+    this.#playButton = playButton;
+    this.#continueButton = continueButton;
+    this.#update();
+  }
+
+  /** @param {CustomEvent} event One of the figure's events. */
+  follow({ type, detail }) {
+    // An error ends a step's commands.
+    const kind = type === "raft-error" ? "interrupted" : detail.kind;
+    if (kind === "played" || kind === "paused") this.#isPlaying = kind === "played";
+    this.#story.follow(kind);
+    this.#update();
+  }
+
+  /** @param {HTMLElement} [step] */
+  #start(step) {
+    this.#story.start(step);
+    this.#update();
+  }
+
+  #startAgain() {
+    this.#start();
+    this.#command("--reset");
+    this.#scene.querySelector("figure")?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Unlike `--play` and `--pause`, these methods leave a step's commands running. */
+  async #playOrPause() {
+    const playground = await this.#playground?.ready;
+    this.#story.stray();
+    if (this.#isPlaying) playground?.pause();
+    else playground?.play();
+  }
+
+  #continue() {
+    const move = this.#story.nextMove;
+    switch (move.kind) {
+      case "read-on":
+        readOn(this.#scene);
+        return;
+      case "resume":
+        this.#playground?.play();
+        break;
+      case "finish":
+        this.#story.finishStep();
+        if (isGuess(move.step)) finishGuess(move.step);
+        else this.#command(withoutPlayback(commandsOf(move.step)));
+        break;
+      case "run":
+        move.step.click();
+        break;
+      case "ask":
+        this.#story.ask(move.step);
+        break;
+      case "reveal":
+        this.#story.start(move.step);
+        revealAnswer(move.step);
+        break;
+    }
+    this.#update();
+    showStep(move.step);
+  }
+
+  /** @param {string} commands */
+  #command(commands) {
+    // The playground shows the error itself.
+    this.#playground?.command(commands).catch(() => {});
+  }
+
+  #update() {
+    const { steps, current, nextMove, isFree } = this.#story;
+    for (const step of steps) step.ariaCurrent = step === current ? "step" : null;
+
+    const hasSteps = steps.length > 0;
+    if (nextMove.kind === "read-on") showLabel(this.#continueButton, hasSteps ? "done" : "read-on");
+    else showLabel(this.#continueButton, nextMove.kind === "reveal" ? "reveal" : "continue");
+
+    // Within the story, only Continue starts playback.
+    const isOffered = this.#isPlaying || (isFree && Boolean(this.#playground));
+    if (!isOffered && document.activeElement === this.#playButton) this.#continueButton.focus({ preventScroll: true });
+    this.#playButton.hidden = !isOffered;
+    if (this.#isPlaying) showLabel(this.#playButton, "pause");
+    else showLabel(this.#playButton, hasSteps ? "play-freely" : "play");
+  }
+}
+
+/**
+ * @param {HTMLElement} button
+ * @param {string} name
+ */
+function showLabel(button, name) {
+  for (const label of queryAll(button, "[data-for]")) label.hidden = label.dataset.for !== name;
+}
