@@ -147,6 +147,8 @@ crate::texts! {
     wins(who: List, votes) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader.", "{who} 凑够 {votes} 票，当选 Leader。";
     wins_term(who: List, votes, term) = "Once {votes} {votes|vote is|votes are} in, {who} becomes the leader of term {term}.",
         "{who} 凑够 {votes} 票，成为任期 {term} 的 Leader。";
+    /// For a picture without votes.
+    becomes_leader(who: List) = "{who} becomes the leader.", "{who} 成为 Leader。";
     wins_both(who: List, term) = "{who} wins both majorities and leads term {term}.", "{who} 在新旧配置中都过半，成为任期 {term} 的 Leader。";
     gives_way(who: List, whom: List) = "{who} {who|hears|hear} from the leader, {whom}, and {who|gives|give} up.",
         "{who} 收到 Leader {whom} 的消息，放弃竞选。";

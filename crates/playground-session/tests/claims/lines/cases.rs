@@ -9,7 +9,8 @@ use super::jury::Jury;
 
 /// The picture has no terms, replies or vote requests, like the tutorial's first figures.
 const FEW_LAYERS: &str = "layers: roles logs entries\nservers: 3\nat 0 ms: crash S2, S3; write x=1 to S1\n\
-    +50 ms: restart S3\nwhen S1 got rejection from S3: say: Behind.\n+50 ms: crash S1\nwhen S3 is a candidate:";
+    +50 ms: restart S3\nwhen S1 got rejection from S3: say: Behind.\n+50 ms: crash S1\n\
+    when S3 is a candidate: say: Alone.\n+1 ms: restart S2\nwhen somebody leads:";
 
 /// Scripts for the lines that the random runs rarely show.
 pub(super) const RARE: &[&str] = &[
@@ -254,6 +255,7 @@ fn a_figure_with_few_layers_is_told_without_indexes_and_votes() {
         &[
             "S1 sends S3 what it has missed.",
             "S3 times out and becomes a candidate.",
+            "S3 becomes the leader.",
         ],
     );
 }

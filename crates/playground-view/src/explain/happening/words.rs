@@ -111,6 +111,7 @@ impl Happening {
             What::Denies(Denial::LeaderAlive) => words::defends_leader(who, whom),
             What::Denies(Denial::Leading) => words::denies_as_leader(who, whom),
             What::Denies(Denial::Caution) => words::denies(who, whom),
+            What::Wins { .. } if !has_elections => words::becomes_leader(who),
             What::Wins { term, votes: None } => words::wins_both(who, term),
             What::Wins {
                 term,

@@ -85,6 +85,7 @@ pub(super) const CHECKS: Table = &[
     ("denies_as_leader", |oracle, fact| {
         denies(oracle, fact) && oracle.now.leads(fact.who())
     }),
+    ("becomes_leader", wins),
     ("wins", wins_with_votes),
     ("wins_term", |oracle, fact| {
         wins_with_votes(oracle, fact) && is_in_term(oracle, fact)
