@@ -11,7 +11,7 @@ crate::texts! {
     majority = "require a majority", "必须过半";
     log_up_to_date = "vote only for up-to-date logs", "日志够新才投票";
     compare_term_first = "compare terms first", "先比任期再比长度";
-    commit_own_term_only = "commit only your own term’s entries", "只直接提交本任期条目";
+    commit_own_term_only = "count only this term’s copies", "只直接提交本任期条目";
     adopt_higher_term = "adopt a higher term", "跟进更高任期";
     refuse_lower_term = "reject lower terms", "拒绝更低任期";
     check_previous_entry = "check the previous entry", "核对前一个条目";
