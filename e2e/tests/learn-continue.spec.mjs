@@ -75,6 +75,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
         expect(scenes.length).toBeGreaterThan(18);
         for (const root of scenes) {
           const scene = new Scene(root);
+          await expect(scene.button, "the reader need not scroll").toBeInViewport({ ratio: 0.9 });
           if (await scene.words.count()) await followStory(scene, lang);
           else await scene.expectLabel("read-on");
           await readOn(scene);
@@ -201,5 +202,19 @@ test("Continue also leads through the optional figure of the rules", async ({ pa
   await scene.expectResult("S1 is down and somebody leads");
   await scene.button.click();
   await scene.expectToHold("S1 is up and the leader is past term 2");
+  await scene.expectLabel("done");
+});
+
+test("a press of Continue before the element has loaded is not lost", async ({ page }) => {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route("**/raft-playground.js*", (route) => released.then(() => route.continue()));
+  await page.goto(FILES.en, { waitUntil: "commit" });
+  const scene = new Scene(page.locator(".scene:has(#one)"));
+  await scene.button.click();
+  await expect(scene.lit).toHaveCount(1);
+
+  release();
+  await expect(scene.sentence).toHaveText("S1 is down, and x is gone.");
   await scene.expectLabel("done");
 });

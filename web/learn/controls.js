@@ -8,6 +8,8 @@ import { commandsOf, isGuess, playgroundOf, queryAll, sceneOf, withoutPlayback }
 import { readOn, showStep } from "./scrolling.js";
 import { Story } from "./story.js";
 
+const ELEMENT = "raft-playground";
+
 export function addControls() {
   const template = /** @type {HTMLTemplateElement} */ (document.querySelector("#controls"));
   /** @type {Map<Element | null, Controls>} */
@@ -41,7 +43,7 @@ class Controls {
     this.#playground = playgroundOf(scene);
     for (const step of this.#story.steps) {
       const buttons = isGuess(step) ? queryAll(step, ":scope > button") : [step];
-      for (const button of buttons) button.addEventListener("click", () => this.#start(step));
+      for (const button of buttons) button.addEventListener("click", () => this.#onStepClick(step, button));
     }
     this.#playground?.addEventListener("click", () => {
       this.#story.stray();
@@ -64,7 +66,20 @@ class Controls {
     const kind = type === "raft-error" ? "interrupted" : detail.kind;
     if (kind === "played" || kind === "paused") this.#isPlaying = kind === "played";
     this.#story.follow(kind);
-    this.#update();
+    // Playback pauses for an instant at each of a step's goals, which must not take Pause away from its user.
+    requestAnimationFrame(() => this.#update());
+  }
+
+  /**
+   * @param {HTMLElement} step
+   * @param {HTMLElement} button The step itself, or one of a guess's choices.
+   */
+  async #onStepClick(step, button) {
+    this.#start(step);
+    if (isGuess(step) || customElements.get(ELEMENT)) return;
+    // On a slow network, nothing listens to command buttons yet.
+    await customElements.whenDefined(ELEMENT);
+    if (this.#story.isInStep && this.#story.started === step) button.click();
   }
 
   /** @param {HTMLElement} [step] */
@@ -81,6 +96,7 @@ class Controls {
 
   /** Unlike `--play` and `--pause`, these methods leave a step's commands running. */
   async #playOrPause() {
+    await customElements.whenDefined(ELEMENT);
     const playground = await this.#playground?.ready;
     this.#story.stray();
     if (this.#isPlaying) playground?.pause();
@@ -117,7 +133,8 @@ class Controls {
   }
 
   /** @param {string} commands */
-  #command(commands) {
+  async #command(commands) {
+    await customElements.whenDefined(ELEMENT);
     // The playground shows the error itself.
     this.#playground?.command(commands).catch(() => {});
   }

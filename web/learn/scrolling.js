@@ -1,18 +1,19 @@
 // Scrolls the tutorial so that the reader sees a text together with its figure. On a wide screen, the figure stays
 // beside the text. On a narrow one, it stays at the top and covers the text that scrolls by.
 
-import { isGuess, queryAll, sceneOf } from "./parts.js";
+import { queryAll, sceneOf } from "./parts.js";
 
 /** The gap that is left at the window's edges and below a figure, in pixels. */
 const MARGIN = 8;
 
 /**
- * Shows a step: a whole guess, or the paragraph of a ▸ button.
+ * Shows a step: a whole guess, or the paragraph of a ▸ button together with the stages that follow it.
  * @param {HTMLElement} step
  */
 export function showStep(step) {
-  const text = isGuess(step) ? step : (step.closest("legend, li, p") ?? step);
-  showWithFigure(text, step);
+  const paragraph = step.closest("legend, li, p");
+  const hasStages = paragraph?.nextElementSibling?.matches(".stages");
+  showWithFigure((hasStages ? paragraph?.parentElement : paragraph) ?? step, step);
 }
 
 /**

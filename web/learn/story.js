@@ -14,11 +14,11 @@ import { commandsOf, isGuess, stepsOf } from "./parts.js";
 
 export class Story {
   #hasStrayed = false;
-  /** The index of the step that was started last, or -1 at the beginning. */
+  /** The index of `started`, or -1 at the beginning. */
   #index = -1;
-  /** How many `--until` goals that step has yet to reach. */
+  /** How many `--until` goals the step has yet to reach. */
   #goalsLeft = 0;
-  /** @type {"played" | "paused" | "interrupted"} What last happened to that step on its way. */
+  /** @type {"played" | "paused" | "interrupted"} What last happened to the step on its way. */
   #playback = "played";
   /** @type {HTMLElement | undefined} The guess to which Continue has led. */
   #asked;
@@ -28,9 +28,14 @@ export class Story {
     this.steps = stepsOf(scene);
   }
 
+  /** The step that was started last. */
+  get started() {
+    return this.steps[this.#index];
+  }
+
   /** The step that lights up in the text. */
   get current() {
-    return this.#asked ?? this.steps[this.#index];
+    return this.#asked ?? this.started;
   }
 
   /** Whether a step is on its way to its end, even if it is paused. */
@@ -45,7 +50,7 @@ export class Story {
 
   /** @returns {Move} */
   get nextMove() {
-    const started = this.steps[this.#index];
+    const { started } = this;
     // An interrupted step starts again, because the reader has not seen its end.
     const step = this.#playback === "interrupted" ? started : this.steps[this.#index + 1];
 

@@ -156,7 +156,7 @@ export const FIGURES = {
         zh: "覆盖了 x=1",
       },
       {
-        holds: "S2 has x=1 and S3 has x=1 and S2 denied S5 because of its log and S3 denied S5 and nobody leads",
+        holds: "S3 has x=1 and S2 denied S5 because of its log and S3 denied S5 because of its log and nobody leads",
         en: "so S5 can’t win",
         zh: "选不上",
       },
