@@ -5,8 +5,8 @@
 //! Other modules call it the *witness*.
 //!
 //! An `Electorate` is a configuration's voters: one group, or two in joint consensus. A `Tally` marks each voter, and
-//! is met if every group has enough marks. Tallies count the votes that won an election, the copies of an entry, and a
-//! server's *reach*: the voters that could answer it now.
+//! is met if every group has enough marks. Tallies count the votes that won an election, the copies of an entry, and
+//! the voters that a server can reach.
 
 use playground_model::{Electorate, Tally};
 use raft_core::{Configuration, Index, Log, Node, NodeId, Payload, Role, Rule, Rules, Term};
@@ -175,7 +175,7 @@ pub(super) fn disputed_witness(world: &World) -> Option<u64> {
 
 /// The voters that a server can reach, excluding those that have moved on to another configuration and would not
 /// support it.
-pub(super) fn reach(world: &World, node: &Node<kv::Command>) -> Tally {
+pub(super) fn reachable_voters(world: &World, node: &Node<kv::Command>) -> Tally {
     supporters_among(world, node, |voter| can_answer(world, node.id(), voter))
 }
 

@@ -1,7 +1,8 @@
 //! Works out whether any majority is left, and which count of connected voters the page shows.
 //!
-//! Each server counts by its own configuration. Its *reach* is the tally of the voters that could answer and support it
-//! now. One server that reaches a majority is enough, so the page shows the best reach.
+//! Each server counts the voters that it can reach, by its own configuration. One server that reaches a majority is
+//! enough, so the page shows the best count. If five servers are split into S1, S2 and S3, S4, and S5 is down, the
+//! best count is 2 of 5, and the page warns that there is no majority.
 
 use playground_model::Tally;
 use playground_model::situation::{Leader, Standing};
@@ -9,7 +10,7 @@ use playground_model::zones::{Quorum, VoterGroup};
 use raft_core::{Node, NodeId, Rules};
 use raft_sim::{World, kv};
 
-use super::majorities::{can_answer, current_members, delivers, electorate, reach, recency};
+use super::majorities::{can_answer, current_members, delivers, electorate, reachable_voters, recency};
 use super::queries::running_nodes;
 
 type KvNode = Node<kv::Command>;
@@ -24,23 +25,30 @@ pub(super) fn quorum(world: &World, leaders: &[Leader]) -> Option<Quorum> {
     let shows_majority = !world.config().zones.is_empty()
         && rules == Rules::ALL
         && !links_among(&running).any(|(from, to)| is_half_broken(world, from, to));
-    if !shows_majority && running.iter().any(|node| may_lead(node) && reach(world, node).is_met()) {
+    if !shows_majority
+        && running
+            .iter()
+            .any(|node| may_lead(node) && reachable_voters(world, node).is_met())
+    {
         return None;
     }
 
-    let contenders = contenders(world, &running);
-    let reaches: Vec<_> = contenders.iter().map(|node| reach(world, node)).collect();
-    let mut quorum = match Quorum::best_of(&reaches) {
+    let possible_leaders = possible_leaders(world, &running);
+    let tallies: Vec<_> = possible_leaders
+        .iter()
+        .map(|node| reachable_voters(world, node))
+        .collect();
+    let mut quorum = match Quorum::best_of(&tallies) {
         Some(quorum) => quorum,
         // No server can lead, so no voter counts as connected.
         None => Quorum::best_of([&electorate(&current_members(world), rules).count(|_| false)])?,
     };
 
     // Name the server that the count comes from, unless the reader would arrive at the same count.
-    let best = contenders
+    let best = possible_leaders
         .iter()
-        .zip(&reaches)
-        .rfind(|&(_, reach)| Quorum::best_of([reach]) == Some(quorum));
+        .zip(&tallies)
+        .rfind(|&(_, tally)| Quorum::best_of([tally]) == Some(quorum));
     if let Some((node, _)) = best
         && !is_evident(world, &running, node, quorum)
     {
@@ -58,24 +66,24 @@ fn may_lead(node: &KvNode) -> bool {
     node.may_campaign() || node.leader_state().is_some()
 }
 
-/// The servers whose reach may be shown, chosen from those that lead or may campaign.
-fn contenders<'a>(world: &World, running: &[&'a KvNode]) -> Vec<&'a KvNode> {
-    let mut contenders = running.to_vec();
-    contenders.retain(|node| may_lead(node));
+/// The servers whose count may be shown, chosen from those that lead or may campaign.
+fn possible_leaders<'a>(world: &World, running: &[&'a KvNode]) -> Vec<&'a KvNode> {
+    let mut possible_leaders = running.to_vec();
+    possible_leaders.retain(|node| may_lead(node));
 
-    // A reach leaves out connected voters that have moved on to another configuration. A count that falls short and
-    // omits such voters would seem to contradict the links on the page, so prefer the other servers' counts.
+    // A server with an outdated configuration does not count the voters that have a newer one, although their links
+    // work. If it then misses a majority, its count would seem to contradict the page, so prefer the other servers'.
     let agrees_with_links = |node: &&KvNode| {
-        let reach = reach(world, node);
-        reach.is_met() || reach == connected_voters(world, node)
+        let tally = reachable_voters(world, node);
+        tally.is_met() || tally == connected_voters(world, node)
     };
-    if contenders.iter().any(agrees_with_links) {
-        contenders.retain(agrees_with_links);
+    if possible_leaders.iter().any(agrees_with_links) {
+        possible_leaders.retain(agrees_with_links);
     }
 
     // Among equally good tallies the last one is shown, and that should come from the newest configuration.
-    contenders.sort_by_key(|node| recency(node));
-    contenders
+    possible_leaders.sort_by_key(|node| recency(node));
+    possible_leaders
 }
 
 /// Whether a reader who counts the voters on the page gets the same `quorum` as the server `counted_by`. If not, the
@@ -83,13 +91,13 @@ fn contenders<'a>(world: &World, running: &[&'a KvNode]) -> Vec<&'a KvNode> {
 fn is_evident(world: &World, running: &[&KvNode], counted_by: &KvNode, quorum: Quorum) -> bool {
     let rules = world.settings().rules;
     let shown_voters = electorate(&current_members(world), rules);
-    let visible_reaches: Vec<_> = running
+    let visible_tallies: Vec<_> = running
         .iter()
         .filter(|node| current_members(world).is_voter(node.id()))
         .map(|node| shown_voters.count(|voter| can_answer(world, node.id(), NodeId(voter))))
         .collect();
     quorum.among == VoterGroup::All
-        && Quorum::best_of(&visible_reaches) == Some(quorum)
+        && Quorum::best_of(&visible_tallies) == Some(quorum)
         && electorate(counted_by.configuration(), rules) == shown_voters
 }
 

@@ -7,7 +7,7 @@ use raft_core::{Node, NodeId, Reason, Rule, Term};
 use raft_sim::{Command, EventKind, Milestone, MilestoneKind, Timeline};
 
 use super::{Deed, Denial, Happening, Prelude, What};
-use crate::majorities::{can_answer, reach};
+use crate::majorities::{can_answer, reachable_voters};
 use crate::queries::past_commands;
 
 /// Elections keep failing once this many terms in a row have had no winner.
@@ -36,7 +36,7 @@ impl Happening {
                 ..
             }
             | What::Without(Rule::RandomizedTimeouts, Deed::Campaigns) => {
-                let after = if !reach(timeline.world(), node).is_met() {
+                let after = if !reachable_voters(timeline.world(), node).is_met() {
                     Prelude::FailuresOutOfReach
                 } else if matches!(self.what, What::Without(..)) {
                     Prelude::FailuresInStep
@@ -121,7 +121,7 @@ fn rivals_in_split_vote(term: Term, timeline: &Timeline) -> Option<Vec<Actor>> {
         let could_win = candidate.configuration().is_quorum(world.rules(), |voter| {
             vote_of(voter).map_or(can_answer(world, candidate.id(), voter), |vote| vote == candidate.id())
         });
-        reach(world, candidate).is_met() && !could_win
+        reachable_voters(world, candidate).is_met() && !could_win
     };
     let candidates: Vec<_> = in_term().filter(|node| node.candidate_state().is_some()).collect();
     let is_split = candidates.len() > 1 && !has_winner(term.0, timeline) && candidates.iter().copied().all(is_blocked);
