@@ -3,6 +3,15 @@
 //!
 //! The page redraws only the parts of a scene that have changed. The scheduler therefore holds a part back by handing
 //! the page a mixed scene: the `latest` one, with that part copied from the scene that was last `drawn`.
+//!
+//! For example, a commit changes the ring, the log table and the story at once. During playback, they are drawn like
+//! this, while the messages move in every frame:
+//!
+//! | frame | newly drawn | still as last drawn |
+//! | --- | --- | --- |
+//! | 1 | the ring | the log table and the story |
+//! | 2 | the log table | the story |
+//! | 3 | the story | nothing |
 
 use std::rc::Rc;
 
@@ -11,8 +20,7 @@ use playground_model::Scene;
 /// Why there is a new scene to draw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DrawReason {
-    /// During playback, the latest ring and messages are drawn along with at most one other changed part. If the ring
-    /// itself must be redrawn, the other parts are only drawn in every other frame.
+    /// Playback has advanced. A frame draws the ring, the messages and at most one other part.
     Playing,
     /// While the user drags the timeline, only the ring and the messages are updated.
     Seeking,
