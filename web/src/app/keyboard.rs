@@ -1,10 +1,11 @@
 //! Handles keys: first those with a meaning for the focused element, then the shortcuts of the controls.
 //!
-//! [`on_key`] works in three steps. It classifies the focused element as a [`Focus`], looks up the [`KeyCommand`] for
-//! the key and that focus, and runs the command. A key without a command is left to the browser and the host page.
+//! [`on_key`] works in three steps. It finds the key's [`Recipient`], looks up the [`KeyCommand`] for the key and the
+//! [`Focus`], and runs the command. A key without a command is left to the browser and the host page.
 //!
-//! After a click, a figure has no shortcuts but a remote's two keys, Escape and undo. Any other key goes to the host
-//! page, and takes the focus with it.
+//! An embedded playground is a *guest* in its host page, and leaves some keys to it. In a slide deck, for example, Page
+//! Down steps through a figure and then goes to the next slide. After a click, a figure keeps only a presenter's two
+//! keys, Escape and undo. Any other key goes to the host page, and takes the focus with it.
 
 use playground_session::model::{Scene, Selection, TimePanel};
 use playground_session::session::Action;
@@ -26,17 +27,23 @@ use crate::ui::{Intent, dom, popover};
 const TAKES_ALL_KEYS: &str =
     "dialog, input[type=search], textarea, .editor, .request-form, :is(.hand-in, .zone-editor) input";
 
+/// Who handles a key.
+enum Recipient {
+    /// A text field or a dialog, in which no key is a shortcut.
+    Field,
+    /// The browser, which pages through a list or moves a slider.
+    ListOrSlider,
+    Shortcuts(Focus),
+}
+
 /// Handles a key, and stops the event if the key has a meaning, so that the surrounding page does not handle it too.
 /// `by_tab` is whether the element was focused with Tab; if so, Space presses it instead of playing or pausing.
 pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
     let Some(target) = dom::target(event) else {
         return;
     };
-    let is_guest = dom::is_inside(&target, ".playground.guest");
-    let is_clicked_figure = dom::is_in_clicked_figure(event);
-
     let key = key_of(event);
-    if is_clicked_figure && !is_kept_after_click(&event.key(), key.as_deref(), &target, scope) {
+    if dom::is_in_clicked_figure(event) && !is_kept_after_click(&event.key(), key.as_deref(), &target, scope) {
         // Slide tools ignore their keys while a button has the focus, and the next slide must get the next key.
         return dom::blur(&target);
     }
@@ -46,39 +53,22 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
         return dom::consume(event);
     }
 
-    let is_page_key = matches!(&*key, "PageUp" | "PageDown");
-    // A presenter's remote has only these keys, so they must work wherever the focus is.
-    let is_remote = is_page_key && dom::is_inside(&target, ".lecture:not(:has(> dialog[open]))");
-    if !is_remote && dom::is_inside(&target, TAKES_ALL_KEYS) {
-        return;
-    }
-
-    let focus = match focus_of(&target) {
-        _ if is_remote => Focus::Playground,
-        _ if is_clicked_figure && !is_on_slider_or_menu(&target) => Focus::Playground,
-        Focus::Slider if is_page_key => {
-            let is_scrolled_out = dom::closest(event, ".scroller").is_some_and(|list| is_at_end(&list, &key));
-            if !(is_guest && is_scrolled_out) {
-                // The browser scrolls the list or moves the slider.
-                return event.stop_propagation();
-            }
-            Focus::Playground
-        }
-        focus => focus,
+    let focus = match recipient(&key, event, &target) {
+        Recipient::Field => return,
+        Recipient::ListOrSlider => return event.stop_propagation(),
+        Recipient::Shortcuts(focus) => focus,
     };
     let Some(command) = command_for(&key, focus, by_tab) else {
         return;
     };
     // With nothing to close, Escape belongs to the browser or the host page.
-    if let KeyCommand::Control(control) = command
-        && matches!(control.effect, Effect::Close)
-        && !has_use_for_escape(&target, scope)
-    {
+    let closes = matches!(command, KeyCommand::Control(control) if matches!(control.effect, Effect::Close));
+    if closes && !has_use_for_escape(&target, scope) {
         return;
     }
 
     // A guest takes a remote's key only while it has a use for it, or a presenter could not get to the next slide.
-    if is_page_key && is_guest {
+    if is_page_key(&key) && is_guest(&target) {
         if let Some(action) = paging_action(&key, scope) {
             dom::consume(event);
             queue::send(scope, Intent::Act(action));
@@ -93,6 +83,40 @@ pub(crate) fn on_key(event: &KeyboardEvent, by_tab: bool, scope: &Scope<App>) {
     run_command(command, &target, scope);
 }
 
+fn recipient(key: &str, event: &KeyboardEvent, target: &Element) -> Recipient {
+    // A presenter's remote has only these keys, so in a lecture they must work wherever the focus is.
+    if is_page_key(key) && dom::is_inside(target, ".lecture:not(:has(> dialog[open]))") {
+        return Recipient::Shortcuts(Focus::Playground);
+    }
+    if dom::is_inside(target, TAKES_ALL_KEYS) {
+        return Recipient::Field;
+    }
+    if dom::is_in_clicked_figure(event) && !is_on_slider_or_menu(target) {
+        return Recipient::Shortcuts(Focus::Playground);
+    }
+
+    match focus_of(target) {
+        Focus::Slider if is_page_key(key) => {
+            // In a guest, a list that has no more to scroll must not stop a presenter.
+            let is_scrolled_out = dom::closest(event, ".scroller").is_some_and(|list| is_at_end(&list, key));
+            if is_guest(target) && is_scrolled_out {
+                Recipient::Shortcuts(Focus::Playground)
+            } else {
+                Recipient::ListOrSlider
+            }
+        }
+        focus => Recipient::Shortcuts(focus),
+    }
+}
+
+fn is_page_key(key: &str) -> bool {
+    matches!(key, "PageUp" | "PageDown")
+}
+
+fn is_guest(target: &Element) -> bool {
+    dom::is_inside(target, ".playground.guest")
+}
+
 /// Whether a figure that has been clicked keeps a key. `shortcut` is the key as [`key_of`] spells it.
 fn is_kept_after_click(key: &str, shortcut: Option<&str>, target: &Element, scope: &Scope<App>) -> bool {
     let has_use = match shortcut {
@@ -100,10 +124,9 @@ fn is_kept_after_click(key: &str, shortcut: Option<&str>, target: &Element, scop
         Some("Escape") => has_use_for_escape(target, scope),
         shortcut => shortcut == Some("ctrl+z"),
     };
-    has_use
-        || matches!(key, "Tab" | "Shift" | "Control" | "Alt" | "AltGraph" | "Meta")
-        || dom::is_inside(target, TAKES_ALL_KEYS)
-        || is_on_slider_or_menu(target)
+    let is_tab_or_modifier = matches!(key, "Tab" | "Shift" | "Control" | "Alt" | "AltGraph" | "Meta");
+    let is_in_control = dom::is_inside(target, TAKES_ALL_KEYS) || is_on_slider_or_menu(target);
+    has_use || is_tab_or_modifier || is_in_control
 }
 
 fn is_on_slider_or_menu(target: &Element) -> bool {
