@@ -10,9 +10,6 @@ const FRAGMENTS: &[&str] = &[
     "vote",
     "term",
     "the leader",
-    "fresh x=1",
-    "no x",
-    "not as expected",
     "standard",
     "none",
 ];
