@@ -4,8 +4,8 @@
 //! The page redraws only the parts of a scene that have changed. The scheduler therefore holds a part back by handing
 //! the page a mixed scene: the `latest` one, with that part copied from the scene that was last `drawn`.
 //!
-//! For example, a commit changes the ring, the log table and the story at once. During playback, they are drawn like
-//! this, while the messages move in every frame:
+//! For example, suppose that only the ring, the log table and the story have changed. At a constant speed, they take
+//! turns like this, while the messages move in every frame. (At the usual pace, the log table is drawn with the ring.)
 //!
 //! | frame | newly drawn | still as last drawn |
 //! | --- | --- | --- |

@@ -1,8 +1,8 @@
 //! Works out whether any majority is left, and which count of connected voters the page shows.
 //!
 //! Each server counts the voters that it can reach, by its own configuration. One server that reaches a majority is
-//! enough, so the page shows the best count. If five servers are split into S1, S2 and S3, S4, and S5 is down, the
-//! best count is 2 of 5, and the page warns that there is no majority.
+//! enough, so the page shows the best count. If a partition separates S1 and S2 from S3 and S4 while S5 is down,
+//! the best count is 2 of 5, and the page warns that there is no majority.
 
 use playground_model::Tally;
 use playground_model::situation::{Leader, Standing};
