@@ -47,6 +47,13 @@ class Scene {
     await expect(this.playButton.locator("[data-for=pause]")).toBeHidden();
   }
 
+  /** The text names the entries, so the log table must not shorten them. */
+  async expectWholeLabels() {
+    const shortened = (labels) =>
+      labels.filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent);
+    await expect.poll(() => this.figure.host.locator(".entry .long").evaluateAll(shortened)).toEqual([]);
+  }
+
   /** The figure, its button and the first line of a text are on screen, and the figure does not cover that line. */
   async expectInSight(text) {
     await expect(this.root.locator("figure")).toBeInViewport({ ratio: 0.98 });
@@ -118,6 +125,7 @@ async function followStory(scene, lang) {
       await scene.expectInSight(scene.lit);
       wordsSeen += 1;
     }
+    await scene.expectWholeLabels();
   }
   await scene.expectLabel("done");
   await expect(scene.playButton.locator("[data-for=play-freely]")).toBeVisible();
