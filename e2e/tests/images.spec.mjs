@@ -230,6 +230,24 @@ test("an image that stays static says why", async ({ page, watch }) => {
   await expect.poll(() => warnings.join()).toContain("carries no script");
 });
 
+test("an image that has room for only one frame is not taken for a thumbnail", async ({ page }) => {
+  const read = page.waitForEvent("requestfinished", (request) => request.resourceType() === "fetch");
+  const figure = await openArticle(page, `<div style="width: 0">${IMAGE}</div>`);
+  await read;
+  await waitTwoFrames(page);
+
+  const column = page.locator("body > div");
+  await column.evaluate(async ({ style }) => {
+    await new Promise(requestAnimationFrame);
+    style.width = "680px";
+    await new Promise(requestAnimationFrame);
+    style.width = "0";
+  });
+  await waitTwoFrames(page);
+  await column.evaluate(({ style }) => (style.width = "680px"));
+  await expect(caption(figure)).toBeVisible();
+});
+
 test("a strip stays until the reader asks for its steps", async ({ page }) => {
   const figure = await openArticle(page, `<p>${IMAGE}</p><p id="below">Below</p>`, { script: STRIP });
   const before = await topOf(page.locator("#below"));

@@ -295,13 +295,15 @@ function adoptRules() {
  * @param {HTMLElement} element
  */
 export async function waitUntilShown(element) {
-  if (element.offsetWidth) return;
-  await new Promise((done) => {
-    const observer = new ResizeObserver(() => {
-      if (!element.offsetWidth) return;
-      observer.disconnect();
-      requestAnimationFrame(done);
+  // The page may hide the element again before the next frame.
+  while (!element.offsetWidth) {
+    await new Promise((done) => {
+      const observer = new ResizeObserver(() => {
+        if (!element.offsetWidth) return;
+        observer.disconnect();
+        requestAnimationFrame(done);
+      });
+      observer.observe(element);
     });
-    observer.observe(element);
-  });
+  }
 }
