@@ -158,11 +158,9 @@ impl Session {
 
     /// The first visit's cluster, paused after its write has reached every log.
     pub fn opening_result() -> Session {
-        let mut bench = Workbench::opening();
-        bench
-            .playhead
-            .skip_to_time(opening::result_at(bench.timeline().recording()));
-        Session::with_bench(bench)
+        let mut session = Session::opening();
+        session.finish_opening();
+        session
     }
 
     fn with_bench(bench: Workbench) -> Session {

@@ -1,12 +1,18 @@
-//! The *opening* is the history that plays on a first visit: an uncontested election and one write.
+//! The *opening* is the history that plays on a first visit and in a plain embed: an uncontested election and one
+//! write.
 //!
 //! The opening is an ordinary recording. The user's first command replaces whatever is still to come.
 
-use raft_core::Instant;
+use std::cell::RefCell;
+use std::collections::HashMap;
+use std::ops::Range;
+
+use raft_core::{Instant, NodeId};
 use raft_sim::{ClientId, Command, Config, Recording, Timeline};
 
-/// In this seed's first election, S1 is the only candidate and gets every vote.
-const SEED: u64 = 19;
+/// The seeds to try, in order. The first one suits the default cluster, and stored links to its opening have it.
+const SEEDS: Range<u64> = 19..1_000;
+const LEADER: NodeId = NodeId(1);
 /// The time from the start until S1 times out.
 const LEAD_IN_US: u64 = 120_000;
 /// The time from S1's election until the write.
@@ -14,18 +20,32 @@ const PAUSE_US: u64 = 70_000;
 /// This long after the write, every server knows that it is committed.
 const RESULT_US: u64 = 150_000;
 
-/// Simulates until a leader is elected, waits briefly and records the write `x=1`.
-pub(crate) fn recording() -> Recording {
-    let mut timeline = Timeline::new(Config::default(), SEED);
-    let leader = loop {
-        timeline.step_forward();
-        if let Some(leader) = timeline.world().leader() {
-            break leader;
+/// A cluster's opening. A cluster with zones or a workload has none, nor does one whose network is too bad for it.
+pub(crate) fn recording(config: &Config) -> Option<Recording> {
+    if !config.zones.is_empty() || config.workload.is_some() {
+        return None;
+    }
+    let mut timeline = SEEDS.into_iter().find_map(|seed| uncontested_election(config, seed))?;
+    timeline.record(Command::put(ClientId(1), "x", "1").to(LEADER));
+    Some(timeline.recording().clone())
+}
+
+/// The history until it is time for the write, if S1 wins the first election with every vote.
+fn uncontested_election(config: &Config, seed: u64) -> Option<Timeline> {
+    let mut timeline = Timeline::new(config.clone(), seed);
+    let deadline = Instant(config.raft.election_timeout_us_max);
+    while timeline.world().leader().is_none() {
+        if timeline.next_step_at()? > deadline {
+            return None;
         }
-    };
+        timeline.step_forward();
+    }
     timeline.advance_to(timeline.world().now().after_us(PAUSE_US));
-    timeline.record(Command::put(ClientId(1), "x", "1").to(leader));
-    timeline.recording().clone()
+    let is_unanimous = timeline
+        .world()
+        .running_nodes()
+        .all(|node| node.current_term().0 == 1 && node.voted_for() == Some(LEADER));
+    is_unanimous.then_some(timeline)
 }
 
 /// Where playback starts, given the opening's timeline before its first step.
@@ -42,7 +62,8 @@ pub(crate) fn result_at(opening: &Recording) -> Instant {
 
 /// Whether the history has the opening's write, and the cursor is before its [result](result_at).
 pub(crate) fn is_under_way(timeline: &Timeline) -> bool {
-    given_commands(timeline.recording()) > 0 && timeline.world().now() < result_at(timeline.recording())
+    let history = timeline.recording();
+    !history.commands.is_empty() && timeline.world().now() < result_at(history) && given_commands(history) > 0
 }
 
 /// Whether this is the opening, without any command by the user.
@@ -52,13 +73,22 @@ pub(crate) fn is_untouched(history: &Recording) -> bool {
 
 /// How many of a recording's commands are the opening's rather than the user's.
 pub(crate) fn given_commands(history: &Recording) -> usize {
-    // Cached, because making the recording simulates an election.
+    // Cached, because making a recording simulates elections.
     thread_local! {
-        static OPENING: Recording = recording();
+        static OPENINGS: RefCell<HashMap<Config, Option<Recording>>> = RefCell::default();
     }
-    let is_opening = history.seed == SEED && OPENING.with(|opening| history.commands.starts_with(&opening.commands));
-    // The opening has exactly one command: its write.
-    usize::from(is_opening)
+    if !SEEDS.contains(&history.seed) || history.commands.is_empty() {
+        return 0;
+    }
+    OPENINGS.with_borrow_mut(|openings| {
+        let opening = openings.entry(history.config.clone()).or_insert_with_key(recording);
+        match opening {
+            Some(opening) if opening.seed == history.seed && history.commands.starts_with(&opening.commands) => {
+                opening.commands.len()
+            }
+            _ => 0,
+        }
+    })
 }
 
 #[cfg(test)]
@@ -67,7 +97,8 @@ mod tests {
     use playground_text::Lang;
     use playground_view::headline;
 
-    use crate::session::{Action, Session};
+    use super::*;
+    use crate::session::{Action, Session, read_options};
 
     const FRAME_US: u64 = 20_000;
 
@@ -125,6 +156,78 @@ mod tests {
         let scene = session.scene();
         assert!(scene.leader.is_some() && scene.clients.is_empty());
         assert_eq!(scene.branches, 0);
+    }
+
+    fn opening_of(nodes: u64, election_timeout: u64) -> Session {
+        let [nodes, election_timeout] = [nodes, election_timeout].map(|number| number.to_string());
+        let (config, _) = read_options([("nodes", &*nodes), ("election-timeout", &*election_timeout)]);
+        let mut session = Session::with_config(config, 7);
+        session.start_opening();
+        session
+    }
+
+    #[test]
+    fn the_default_cluster_keeps_the_seed_of_its_links() {
+        assert_eq!(opening_of(5, 150).seed(), 19);
+    }
+
+    #[test]
+    fn every_cluster_opens_with_one_candidate_and_a_write_in_every_log() {
+        for nodes in 1..=Config::SERVERS_MAX {
+            for election_timeout in [100, 101, 120, 150, 333, 1_000, 10_000] {
+                let mut session = opening_of(nodes, election_timeout);
+                let cluster = format!("{nodes} servers, {election_timeout} ms");
+                assert!(session.is_opening_under_way(), "{cluster}");
+                session.finish_opening();
+                assert!(!session.is_opening_under_way(), "{cluster}");
+                for node in session.world().running_nodes() {
+                    let found = (node.current_term().0, node.voted_for(), node.commit_index().0);
+                    assert_eq!(found, (1, Some(LEADER), 2), "{cluster}");
+                }
+                assert_eq!(session.holds("everybody has x=1"), Ok(true), "{cluster}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_cluster_with_zones_or_a_workload_keeps_its_history() {
+        for option in [("zones", "2+1"), ("writes-per-second", "10"), ("loss", "100")] {
+            let mut session = Session::with_config(read_options([option]).0, 7);
+            let code = session.code();
+            session.start_opening();
+            session.finish_opening();
+            assert_eq!(session.code(), code, "{option:?}");
+        }
+    }
+
+    #[test]
+    fn the_pending_write_is_canceled_wherever_the_cursor_is() {
+        for is_rewound in [false, true] {
+            for interfere in [Session::cancel_opening_write, |session: &mut Session| {
+                session.update(Action::Crash { server: 3 });
+            }] {
+                let mut session = opening_of(3, 150);
+                let start_us = session.now_us();
+                play_and_collect_headlines(&mut session, 3);
+                if is_rewound {
+                    session.update(Action::SeekTo { us: start_us });
+                }
+                interfere(&mut session);
+                assert!(!session.is_opening_under_way());
+                session.update(Action::SeekTo { us: 2_000_000 });
+                assert!(session.scene().clients.is_empty());
+            }
+        }
+    }
+
+    #[test]
+    fn a_write_that_has_been_sent_stays() {
+        let mut session = opening_of(3, 150);
+        session.finish_opening();
+        session.update(Action::SeekTo { us: 0 });
+        session.cancel_opening_write();
+        session.update(Action::SeekTo { us: 2_000_000 });
+        assert_eq!(session.holds("everybody has x=1"), Ok(true));
     }
 
     #[test]

@@ -2,7 +2,7 @@
 //!
 //! The cluster on screen is in `self.bench`. Its replacement is one of these:
 //!
-//! - A new cluster, with another configuration or seed.
+//! - A new cluster, with another configuration or seed. It can begin with the [`opening`].
 //! - The history in a *code*, which is a recording and a moment in it, encoded as text for a link.
 //! - An example.
 //! - An *outage*, which is the simulation behind one row of the table of failures that the cluster can survive.
@@ -19,7 +19,7 @@ use playground_view::failure_table::table_config;
 use raft_sim::{Code, CodeError, Config, Timeline};
 
 use super::example::{ActiveExample, ExampleState};
-use super::{Action, Home, LinkReplay, ReplacedCluster, Replay, SavedHome, Session};
+use super::{Action, Home, LinkReplay, ReplacedCluster, Replay, SavedHome, Session, opening};
 
 impl Session {
     /// Creates a session by replaying a code up to its moment, where it is paused. The [`Replay`] says whether the
@@ -116,6 +116,34 @@ impl Session {
             self.update(Action::CloseExample);
         }
         is_home
+    }
+
+    /// Replaces a new cluster's history with its opening, if it has one.
+    pub fn start_opening(&mut self) {
+        self.bench.start_opening();
+        self.follow_history();
+        self.bench.scenes.invalidate_all();
+    }
+
+    /// Whether the opening has yet to reach its result, and the user has not interfered.
+    pub fn is_opening_under_way(&self) -> bool {
+        opening::is_under_way(self.timeline()) && opening::is_untouched(self.timeline().recording())
+    }
+
+    /// Jumps to the opening's result, if the opening is under way.
+    pub fn finish_opening(&mut self) {
+        if self.is_opening_under_way() {
+            let result_at = opening::result_at(self.timeline().recording());
+            self.bench.playhead.skip_to_time(result_at);
+            self.bench.scenes.invalidate_all();
+        }
+    }
+
+    /// Drops the opening's write, unless the history has already reached it.
+    pub fn cancel_opening_write(&mut self) {
+        self.bench.cancel_opening_write();
+        self.follow_history();
+        self.bench.scenes.invalidate_all();
     }
 
     /// Starts a new cluster with the same seed and one change to the configuration.

@@ -97,8 +97,8 @@ impl Workbench {
 
     /// The first visit's cluster, paused shortly before its election.
     pub(crate) fn opening() -> Workbench {
-        let mut bench = Workbench::replay(opening::recording());
-        bench.playhead.wait_until(opening::start(bench.timeline()));
+        let mut bench = Workbench::new(Config::default(), 0);
+        bench.start_opening();
         bench
     }
 
@@ -237,12 +237,33 @@ impl Workbench {
         }
     }
 
-    fn add_to_history(&mut self, command: Command) {
-        // Drop the opening's write if it is still to come. It would otherwise leave a branch that the user has never
-        // seen.
-        if opening::is_untouched(self.timeline().recording()) && self.timeline().moment() == self.timeline().end() {
-            self.playhead.forget_commands_to_come();
+    /// Replaces a new cluster's history with its opening, if it has one.
+    pub(crate) fn start_opening(&mut self) {
+        if let Some(recording) = opening::recording(&self.timeline().recording().config) {
+            self.replace_timeline(Timeline::replay(recording));
+            self.playhead.wait_until(opening::start(self.timeline()));
         }
+    }
+
+    /// Drops the opening's write, unless the history has already reached it.
+    pub(crate) fn cancel_opening_write(&mut self) {
+        let timeline = self.timeline();
+        let (cursor, end) = (timeline.moment(), timeline.end());
+        if !opening::is_untouched(timeline.recording()) {
+            return;
+        }
+        if cursor == end {
+            self.playhead.forget_commands_to_come();
+        } else {
+            self.playhead.jump_within_history(end);
+            self.playhead.forget_commands_to_come();
+            self.playhead.jump_within_history(cursor);
+        }
+    }
+
+    fn add_to_history(&mut self, command: Command) {
+        // The write would otherwise leave a branch that the user has never seen.
+        self.cancel_opening_write();
 
         // The command changes everything after the cursor, so drop whatever refers to that part of the history.
         self.invalidate_history_views();
