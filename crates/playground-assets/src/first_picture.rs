@@ -23,6 +23,7 @@ pub(crate) fn draw(size: (f64, f64)) -> String {
             locale: lang.into(),
             is_frame: false,
             clip_picture: None,
+            live_layers: None,
         };
         still.draw(&session.scene(), session.now_us())
     });

@@ -74,6 +74,7 @@ fn picture(figure: &Figure, lang: Lang) -> Result<String, String> {
         locale: lang.into(),
         is_frame: false,
         clip_picture: None,
+        live_layers: None,
     };
     Ok(still.draw(&session.scene(), session.now_us()).to_string())
 }

@@ -79,6 +79,10 @@ pub enum Layer {
     NoComparisons,
     /// A no-op shows only its term, unless it is pointed at or selected.
     QuietNoOps,
+    /// The key, even in a plain embed, which otherwise has it in its menu.
+    FigureKey,
+    /// Idle links are barely drawn, as suits a figure. Authors cannot name it.
+    FaintLinks,
 }
 
 /// A set of layers.
@@ -94,10 +98,12 @@ impl From<Layer> for Layers {
 impl Layers {
     pub const NONE: Layers = Layers(BitFlags::EMPTY);
     /// Everything but the layers that replace or remove something.
-    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{Values | Verdicts | NoComparisons | QuietNoOps}));
+    pub const ALL: Layers = Layers::all_but(make_bitflags!(Layer::{
+        Values | Verdicts | NoComparisons | QuietNoOps | FaintLinks
+    }));
     pub const DEFAULT: Layers = Layers::all_but(make_bitflags!(Layer::{
         Values | Countdowns | PastVotes | Members | FigureTimeline | Fields | States | Disks
-            | Verdicts | NoComparisons | QuietNoOps
+            | Verdicts | NoComparisons | QuietNoOps | FigureKey | FaintLinks
     }));
     pub const FREE_PLAY: Layers = Layers(Layers::DEFAULT.0.union_c(make_bitflags!(Layer::{QuietNoOps})));
     /// The moment at which a follower applies a write.
@@ -120,7 +126,8 @@ impl Layers {
         "progress",
     ];
 
-    /// The names that authors use. Naming `votes` or `timeline` selects the fuller variant, which is off by default.
+    /// The names that authors use. Naming `votes`, `timeline` or `key` selects the fuller variant, which is off by
+    /// default.
     const NAMES: [(&str, Layers); 33] = [
         ("values", Layers::of(Layer::Values)),
         ("leader", Layers::of(Layer::Leader)),
@@ -147,7 +154,7 @@ impl Layers {
         ("quorum", Layers::of(Layer::Quorum)),
         ("members", Layers::of(Layer::Members)),
         ("effects", Layers::of(Layer::Effects)),
-        ("key", Layers::of(Layer::Key)),
+        ("key", Layers::of(Layer::FigureKey)),
         ("fields", Layers::of(Layer::Fields)),
         ("waits", Layers::of(Layer::Waits)),
         ("states", Layers::of(Layer::States)),
@@ -167,6 +174,7 @@ impl Layers {
             Layer::Copies => make_bitflags!(Layer::{Copies | Leader | Commits}),
             Layer::Members => make_bitflags!(Layer::{Members | ChangingMembers}),
             Layer::FigureTimeline => make_bitflags!(Layer::{FigureTimeline | Timeline}),
+            Layer::FigureKey => make_bitflags!(Layer::{FigureKey | Key}),
             _ => BitFlags::<Layer>::from_bits_truncate_c(layer as u64, BitFlags::CONST_TOKEN),
         })
     }
@@ -212,7 +220,8 @@ impl Layers {
             }),
             PictureKind::Sequence => !make_bitflags!(Layer::{Quorum | QuietNoOps}),
         };
-        (self.0 ^ Layers::DEFAULT.0).intersects(used)
+        // A script's figure has its key anyway.
+        (self.0 ^ Layers::DEFAULT.0).intersects(used & !Layer::FigureKey)
     }
 
     fn by_name(name: &str) -> Option<Layers> {

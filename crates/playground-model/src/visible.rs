@@ -10,8 +10,8 @@ use playground_text::trace;
 use crate::example::OpenExample;
 use crate::sequence_options::PictureKind;
 use crate::{
-    Cargo, Comparison, Copies, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL,
-    Outlook, Role, Scene, Selection, ServerView,
+    Cargo, Comparison, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL, Role,
+    Scene, Selection, ServerView,
 };
 
 impl Layers {
@@ -121,7 +121,7 @@ impl Layers {
     /// Whether a leader shows a tally: a count of votes, or of an entry's copies, toward a majority.
     fn shows_tally(self, leader: &ServerView, scene: &Scene) -> bool {
         if self.has(Layer::Copies) {
-            !gives_answer_away(leader, scene) && !counts_hidden_no_op(leader, scene)
+            !gives_answer_away(leader, scene)
         } else {
             self.keeps_vote_tally(leader, scene)
         }
@@ -220,16 +220,6 @@ fn gives_answer_away(leader: &ServerView, scene: &Scene) -> bool {
     let mut copies = scene.activity.copies.iter();
     let is_stranded = copies.any(|copies| copies.leader == leader.id && copies.is_stranded);
     is_stranded && scene.withholds_verdicts()
-}
-
-/// Whether a leader's tally is about a no-op that the ring leaves out. Until that is committed, it shows the votes.
-fn counts_hidden_no_op(leader: &ServerView, scene: &Scene) -> bool {
-    let is_about_no_op = |copies: &Copies| {
-        copies.leader == leader.id
-            && copies.outlook == Outlook::Committed
-            && copies.entry.as_ref().is_some_and(EntryView::is_no_op)
-    };
-    scene.hides_no_ops() && scene.activity.copies.iter().any(is_about_no_op)
 }
 
 fn hide_details(server: &mut ServerView) {

@@ -91,7 +91,7 @@ impl Picture {
 
     /// Whether a tally shares the title's row: the server is counting votes or replicas, and the card has room.
     fn shows_tally(&self, server: &ServerView) -> bool {
-        let is_counting = !server.votes.is_empty() || (server.role == Role::Leader && !server.hides_tally);
+        let is_counting = !server.votes.is_empty() || (server.role == Role::Leader && !self.hides_tally(server));
         is_counting && self.ring.detail > Detail::Mini && !self.is_title_replaced(server)
     }
 

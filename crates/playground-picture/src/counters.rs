@@ -11,7 +11,9 @@
 //! A *stranded* leader is one that cannot reach a majority.
 
 use playground_model::situation::{Fate, Write};
-use playground_model::{Copies, EffectKind, Layer, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState};
+use playground_model::{
+    Copies, EffectKind, EntryView, Layer, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState,
+};
 use playground_text::{Text, picture as words, ring};
 
 use super::note::Note;
@@ -48,17 +50,41 @@ impl Picture {
         if let Some(tally) = server.vote_tally() {
             return Some(candidate_counter(scene, server, tally));
         }
-        if server.hides_tally {
+        if self.hides_tally(server) {
             return None;
         }
         self.leader_counter(scene, server, clock)
+    }
+
+    pub(super) fn hides_tally(&self, leader: &ServerView) -> bool {
+        leader.hides_tally || self.quiet_leaders.contains(&leader.id)
+    }
+
+    /// Notes which leaders of a scene get no tally. Their titles depend on that, and are drawn without the scene.
+    pub(super) fn with_quiet_leaders(self, scene: &Scene) -> Picture {
+        let is_quiet = |copies: &&Copies| copies.outlook == Outlook::Committed && self.is_routine(scene, copies);
+        let quiet = scene.activity.copies.iter().filter(is_quiet);
+        Picture {
+            quiet_leaders: quiet.map(|copies| copies.leader).collect(),
+            ..self
+        }
+    }
+
+    /// Whether these are the copies of a healthy leader's no-op, which no line is about.
+    fn is_routine(&self, scene: &Scene, copies: &Copies) -> bool {
+        self.layers.has(Layer::Copies)
+            && copies.entry.as_ref().is_some_and(EntryView::is_no_op)
+            && copies.outlook != Outlook::OldTerm
+            && !copies.is_stranded
+            && !self.is_about_no_op(scene, copies.leader, copies.index)
     }
 
     /// A leader shows the first of these that applies:
     ///
     /// 1. Its votes, if the picture hides copies altogether.
     /// 2. The copies of an entry that it has just committed.
-    /// 3. The votes that have just elected it, until a follower has a copy of the entry being counted.
+    /// 3. The votes that have just elected it, until a follower has a copy of the entry being counted. If that is a
+    ///    no-op that no line is about, they stay until it is committed.
     /// 4. The copies of its oldest uncommitted entry, or of its last entry if all are committed.
     fn leader_counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
         let activity = &scene.activity;
@@ -77,6 +103,7 @@ impl Picture {
 
         if let Some(commit) = activity.commits.iter().find(is_own)
             && is_emphasized(EffectKind::Committed { index: commit.index })
+            && !self.is_routine(scene, commit)
         {
             return Some(Counter {
                 tally: commit.tally.clone(),
@@ -85,8 +112,8 @@ impl Picture {
             });
         }
 
-        if is_emphasized(EffectKind::Elected)
-            && !has_follower_copy(copies)
+        let has_just_won = is_emphasized(EffectKind::Elected) && !has_follower_copy(copies);
+        if (has_just_won || self.is_routine(scene, copies))
             && let Some(votes) = &copies.winning_votes
         {
             return Some(Counter::of_votes(scene, server, votes.clone()));

@@ -112,6 +112,8 @@ pub struct Picture {
     shows_only_terms: bool,
     /// The author's notes on servers that have not been added yet.
     seat_notes: Vec<(u64, Rc<str>)>,
+    /// The leaders without a tally, because all that they have committed lately is a no-op that no line is about.
+    quiet_leaders: Vec<u64>,
     key: Rc<DrawnKey>,
 }
 
@@ -152,7 +154,7 @@ impl Clock {
 impl Picture {
     /// The picture for a scene in an area of this many pixels.
     pub fn new(scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
-        Picture::lay_out(scene, size, layers, scene.locale(locale), None)
+        Picture::lay_out(scene, size, layers, scene.locale(locale), None).with_quiet_leaders(scene)
     }
 
     /// Seating the servers is expensive, so a `known` ring is kept if only the key has changed.
@@ -178,7 +180,19 @@ impl Picture {
             is_trace: scene.trace.is_some(),
             shows_only_terms: scene.cluster.shows_only_terms,
             seat_notes: seats::notes(scene),
+            quiet_leaders: Vec::new(),
             key: Rc::new(DrawnKey { source: key, marks }),
+        }
+    }
+
+    /// The same layout with fewer layers.
+    fn reduced_to(self, layers: Layers, scene: &Scene) -> Picture {
+        let source = Key::new(scene, layers, self.locale.lang);
+        let marks = key_marks(&source, &self.ring);
+        Picture {
+            layers,
+            key: Rc::new(DrawnKey { source, marks }),
+            ..self
         }
     }
 
@@ -197,7 +211,7 @@ impl Picture {
         let locale = scene.locale(locale);
         let has_same_layout = Key::new(scene, layers, locale.lang) == self.key.source
             && ring_spec(scene, size, layers, locale, self.ring.spec.key_widths) == self.ring.spec;
-        if has_same_layout {
+        let picture = if has_same_layout {
             Picture {
                 layers,
                 locale,
@@ -212,7 +226,8 @@ impl Picture {
                 tray_width: self.tray_width,
                 ..Picture::lay_out(scene, size, layers, locale, Some(&self.ring))
             }
-        }
+        };
+        picture.with_quiet_leaders(scene)
     }
 
     /// Everything that moves, from back to front. Logs and labels come after the messages, so they stay on top.

@@ -42,6 +42,7 @@ impl Picture {
             // A log that lags says so instead.
             let says_empty = columns.count() == 0 && tail.last_index >= columns.last();
             self.draw_tray_box(tray.area, says_empty, marks);
+            marks.extend(self.tray_name(tray));
 
             // Adjacent highlighted entries share one highlight.
             let indexes = columns.first.max(tail.compacted_index + 1)..=columns.last();
@@ -72,6 +73,17 @@ impl Picture {
         if font.width(&empty_text) + 2.0 * GAP <= tray.width {
             marks.push(Mark::stamp(Glyph::plain_text(empty_text, font, MUTED), tray.center()));
         }
+    }
+
+    /// The word "log" at the end of a tray, if its entries leave room for it.
+    fn tray_name(&self, tray: &Tray) -> Option<Mark> {
+        const PADDING: f64 = 6.0;
+        let used_width = tray.columns.tray_width()?;
+        let name = Glyph::plain_text(self.localize(&words::log()), self.ring.metrics().note, MUTED);
+        let has_later_entries = tray.tail.last_index > tray.columns.last();
+        let fits = tray.has_slots && !has_later_entries && used_width + name.width() + PADDING <= tray.area.width;
+        let center = Point::new(tray.area.right() - PADDING - name.width() / 2.0, tray.area.center().y);
+        fits.then(|| Mark::stamp(name, center))
     }
 
     /// Numbers the columns if the reader has to tell them apart. A log's only entry gets a number if the words name it.

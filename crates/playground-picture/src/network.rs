@@ -6,8 +6,8 @@
 //! - A *barrier* marks one cut link that no wall accounts for. It consists of a *bar*, which is a short stroke across
 //!   the link, and an arrow if only one direction is cut.
 
-use playground_model::LinkView;
 use playground_model::zones::ZoneView;
+use playground_model::{Layer, LinkView};
 
 use super::Picture;
 use super::shape::{self, Dash, Label, Pen, Shape};
@@ -36,7 +36,13 @@ impl Picture {
     pub fn link(&self, link: &LinkView) -> Shape {
         let line = shape::polyline(self.ring.link(link.a, link.b));
         let is_crowded = is_dense(self.ring.seats.len());
-        let opacity = if is_crowded { 0.55 } else { 0.8 };
+        let opacity = if self.layers.has(Layer::FaintLinks) {
+            0.3
+        } else if is_crowded {
+            0.55
+        } else {
+            0.8
+        };
         if link.cut_a_to_b && link.cut_b_to_a {
             Shape::stroked(line, Pen::new(BAD, 1.1).with(Dash::Dotted)).faded(if is_crowded { 0.0 } else { 0.35 })
         } else if link.is_dead {

@@ -4,7 +4,7 @@
 //! +--------------------------------------------------+
 //! | picture: the ring of servers, the logs, or both  |  takes the remaining height
 //! | caption of one stop                              |  as high as the longest caption
-//! | title (the live figure has its buttons here)     |  ROW_HEIGHT
+//! | title (the live figure adds its buttons here)    |  ROW_HEIGHT
 //! +--------------------------------------------------+
 //! ```
 //!
@@ -44,7 +44,7 @@ const MARGIN: f64 = 15.0;
 pub const CAPTION_HEIGHT: f64 = 48.0;
 /// The height of the bottom row, which holds the title or the buttons.
 pub const ROW_HEIGHT: f64 = 46.0;
-/// On a phone, the invitation to click a server can take a line above the buttons.
+/// On a phone, the title, a notice or the invitation to click a server has a line above the buttons.
 pub const INVITATION_HEIGHT: f64 = 30.0;
 /// A caption can be a multiple-choice question. On a phone, each choice can need a line of this height.
 const CHOICE_HEIGHT: f64 = 32.0;
@@ -93,8 +93,8 @@ pub struct Poster {
     pub title: String,
     /// The captions of all stops, because every stop has the same layout.
     pub captions: Vec<Vec<Span>>,
-    /// How many choices the live figure offers below each caption.
-    pub choice_counts: Vec<usize>,
+    /// The choices that the live figure offers below each caption.
+    pub choices: Vec<Vec<Rc<str>>>,
     /// The index of the caption to show.
     pub stop: usize,
     /// How to draw the picture: its arrangement, colors, layers and language.
@@ -188,8 +188,8 @@ impl Poster {
     fn height_on_phone(&self, ring: RingHeights) -> f64 {
         let caption_heights = self.caption_heights_on_phone();
         let mut tallest_question: f64 = 0.0;
-        for (caption_height, &choices) in caption_heights.iter().zip(&self.choice_counts) {
-            tallest_question = tallest_question.max(caption_height + choices as f64 * CHOICE_HEIGHT);
+        for (caption_height, choices) in caption_heights.iter().zip(&self.choices) {
+            tallest_question = tallest_question.max(caption_height + choices.len() as f64 * CHOICE_HEIGHT);
         }
 
         let with_longest_caption =
@@ -220,11 +220,7 @@ impl Poster {
     }
 
     fn caption_height(&self, width: f64) -> f64 {
-        caption_area_height(
-            self.captions
-                .iter()
-                .map(|caption| wrap_caption(caption, width).height()),
-        )
+        caption_room(&self.captions, &self.choices, width)
     }
 
     /// Lays the poster out from the bottom up: the title's row, the caption, and the picture in the remaining room.
@@ -275,6 +271,38 @@ impl Poster {
         let title = SMALL_FONT.shortened(&self.title, 0.8 * width);
         let fill = self.still.colors.of(MUTED);
         Element::line_of_text(vec![(title, SMALL_FONT)], Point::new(MARGIN, y), SMALL_FONT, fill)
+    }
+}
+
+/// The height that a poster leaves for its tallest caption, in any font. Its live figure leaves the same, so that the
+/// picture stays in place. In an article's column, that includes the `choices` below each caption.
+pub fn caption_room(captions: &[Vec<Span>], choices: &[Vec<Rc<str>>], poster_width: f64) -> f64 {
+    caption_area_height(captions.iter().enumerate().map(|(nth, caption)| {
+        let choices = choices.get(nth).filter(|_| poster_width == WIDTH);
+        wrap_caption(caption, poster_width).height() + choices.map_or(0.0, |choices| choices_height(choices))
+    }))
+}
+
+/// The height of a question's choices in an article's column, where they flow in rows.
+fn choices_height(choices: &[Rc<str>]) -> f64 {
+    /// A button's padding and border, and the gap after it.
+    const AROUND_WORDS: f64 = 32.0;
+    /// The space above and below all rows.
+    const PADDING: f64 = 4.0;
+    let mut rows = 0.0;
+    let mut room = 0.0;
+    for choice in choices {
+        let width = SMALL_FONT.with_weight(true).width_in_any_font(choice) + AROUND_WORDS;
+        if width > room {
+            rows += 1.0;
+            room = WIDTH - 2.0 * MARGIN;
+        }
+        room -= width;
+    }
+    if choices.is_empty() {
+        0.0
+    } else {
+        rows * CHOICE_HEIGHT + 2.0 * PADDING
     }
 }
 

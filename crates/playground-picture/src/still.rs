@@ -58,6 +58,8 @@ pub struct Still {
     pub is_frame: bool,
     /// The picture that a clip's frames share; see [`Still::picture_for`].
     pub clip_picture: Option<Picture>,
+    /// The layers of the live figure that will replace the still. They decide the layout, so that nothing moves then.
+    pub live_layers: Option<Layers>,
 }
 
 impl Still {
@@ -96,12 +98,14 @@ impl Still {
     }
 
     pub(super) fn picture(&self, scene: &Scene) -> Picture {
-        let mut picture = match &self.clip_picture {
-            Some(shared) => shared.updated(scene, self.ring_size(), self.layers, self.locale),
-            None => Picture::new(scene, self.ring_size(), self.layers, self.locale),
+        let size = self.ring_size();
+        let mut picture = match (&self.clip_picture, self.live_layers) {
+            (Some(shared), _) => shared.updated(scene, size, self.layers, self.locale),
+            (None, Some(live)) => Picture::new(scene, size, live, self.locale).reduced_to(self.layers, scene),
+            (None, None) => Picture::new(scene, size, self.layers, self.locale),
         };
         picture.highlight = self.highlight.clone();
-        picture
+        picture.with_quiet_leaders(scene)
     }
 
     fn margin(&self) -> f64 {

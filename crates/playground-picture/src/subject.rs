@@ -1,6 +1,7 @@
 //! Decides what recedes under a line: the tallies, notes and clients that the line is not about. Entries never do,
 //! because a pale entry means one that is not committed.
 
+use playground_model::example::Stop;
 use playground_model::{Actor, ClientView, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
 use playground_text::controls;
 
@@ -22,6 +23,12 @@ impl Picture {
     /// Whether the current line speaks of a no-op, so that quiet ones get their labels back.
     pub fn names_no_ops(&self, scene: &Scene) -> bool {
         self.subject(scene).names_no_ops
+    }
+
+    /// Whether the current line or caption names no-ops, or the reader or the author points at this one.
+    pub(super) fn is_about_no_op(&self, scene: &Scene, server: u64, index: u64) -> bool {
+        let is_named_in = |stop: &Stop| stop.text.contains(&self.localize(&controls::no_op()));
+        scene.current_stop().is_some_and(is_named_in) || self.subject(scene).labels_no_op(server, index)
     }
 
     pub(super) fn subject<'a>(&self, scene: &'a Scene) -> Subject<'a> {

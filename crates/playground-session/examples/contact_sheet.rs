@@ -249,6 +249,7 @@ fn draw_ring(session: &mut Session, size: (f64, f64), style: Style) -> Element {
         locale: lang.into(),
         is_frame: false,
         clip_picture: None,
+        live_layers: None,
     };
     still.draw(&session.scene(), session.now_us())
 }

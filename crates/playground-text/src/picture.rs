@@ -157,6 +157,8 @@ crate::texts! {
 
     // The key.
     empty_log = "empty log", "日志为空";
+    /// In a tray, after its entries.
+    log = "log", "日志";
     key_committed = "committed", "已提交";
     key_uncommitted = "commit unknown", "未确认提交";
     key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";

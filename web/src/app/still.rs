@@ -151,6 +151,7 @@ impl App {
             locale: self.ui.locale,
             is_frame: false,
             clip_picture: None,
+            live_layers: None,
         };
         let scene = self.player().scene();
         still.draw(&scene, self.now().us)

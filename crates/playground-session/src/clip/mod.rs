@@ -26,7 +26,7 @@ pub use reel::{Reel, SECONDS_MAX};
 
 use playground_model::example::{Example, OpenExample, Stop};
 use playground_model::prose::{self, Span};
-use playground_model::{Highlight, Layers, PartSet, Scene};
+use playground_model::{Highlight, Layer, Layers, PartSet, Scene};
 use playground_picture::palette::Theme;
 use playground_picture::svg::{Colors, Element};
 use playground_picture::{Arrangement, Caption, Still, sheet};
@@ -355,11 +355,12 @@ impl Clip {
             size: Still::SIZE,
             arrangement: look.arrangement,
             colors: Colors::Fixed(look.theme),
-            layers: look.layers,
+            layers: look.layers.with(Layer::FaintLinks),
             highlight: look.highlight.clone(),
             locale: self.locale,
             is_frame: false,
             clip_picture: None,
+            live_layers: None,
         }
     }
 }

@@ -70,19 +70,21 @@ impl Clip {
         } else {
             Vec::from_iter(self.fallback_caption(&scene, look.layers))
         };
+        let settings = self.still_settings(look);
         Poster {
             title: self.title().unwrap_or_default(),
             captions,
-            choice_counts: self
+            choices: self
                 .stops
                 .iter()
-                .map(|shot| self.choice_count(shot).unwrap_or(0))
+                .map(|shot| self.answers_offered(shot).unwrap_or_default())
                 .collect(),
             stop: shot.unwrap_or(0),
             still: Still {
                 colors: Colors::Flat(look.theme),
-                layers: calm_layers(look.layers, &scene),
-                ..self.still_settings(look)
+                layers: calm_layers(settings.layers, &scene),
+                live_layers: Some(settings.layers),
+                ..settings
             },
             scene,
             now_us,
@@ -133,11 +135,11 @@ impl Clip {
         (scene, self.shown_us)
     }
 
-    /// The number of answers, if a shot's caption asks a multiple-choice question.
-    fn choice_count(&self, shot: &Shot) -> Option<usize> {
+    /// The answers, if a shot's caption asks a multiple-choice question.
+    fn answers_offered(&self, shot: &Shot) -> Option<Vec<Rc<str>>> {
         let stop = self.example.as_ref()?.stops.get(shot.example_stop?)?;
         let (choices, _) = stop.choices()?;
-        Some(choices.len())
+        Some(choices.to_vec())
     }
 
     /// The caption of a poster that is not at a captioned stop: a puzzle's task, the scenario's description, a trace's

@@ -82,6 +82,7 @@ fn an_idle_client_fades_under_a_line_but_entries_do_not() {
         locale: Lang::En.into(),
         is_frame: false,
         clip_picture: None,
+        live_layers: None,
     };
     let faded_group = format!("opacity=\"{}\"", faded[0]);
     assert!(!still.draw(scene, u64::MAX / 2).to_string().contains(&faded_group));

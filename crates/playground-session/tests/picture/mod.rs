@@ -41,6 +41,7 @@ fn still(size: (f64, f64), lang: Lang) -> Still {
         locale: lang.into(),
         is_frame: false,
         clip_picture: None,
+        live_layers: None,
     }
 }
 
