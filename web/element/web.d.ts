@@ -101,6 +101,7 @@ export class Playground {
   stop(): void;
   play(): void;
   resume(): void;
+  startOpening(): void;
   pause(): void;
   step(): void;
   /** The group of each server, or -1 for an isolated server. */

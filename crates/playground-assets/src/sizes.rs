@@ -17,6 +17,9 @@ const WIDE_WIDTH_MIN: f64 = 520.0;
 /// On a phone, the caption needs another line.
 const CAPTION_LINE: f64 = 21.0;
 
+/// In an article's column, the space between the caption and the row of controls.
+pub(crate) const ABOVE_ROW: f64 = 6.0;
+
 /// The height of the ring and the side panel in a wide column. Puzzles use this layout.
 const STAGE_HEIGHT_MAX: f64 = 490.0;
 const HEADLINE_HEIGHT: f64 = 50.0;
@@ -39,6 +42,7 @@ pub(crate) fn style_sheet() -> String {
         ("caption-line", CAPTION_LINE),
         ("invitation-height", INVITATION_HEIGHT),
         ("buttons-height", ROW_HEIGHT),
+        ("wide-above-row", ABOVE_ROW),
         ("empty-table-height", table_height(0)),
         ("table-row-height", table_height(1) - table_height(0)),
         ("table-cell-height", CELL_HEIGHT),

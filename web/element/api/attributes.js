@@ -83,7 +83,8 @@ function startNewCluster(instance, name, value) {
   // The new cluster replaces any content that is still loading. But before the element is ready, the content wins, as
   // it would if both attributes had been in the HTML.
   if (instance.isReady) instance.opener.cancel();
-  passValue(instance, name, value);
+  const hasStarted = instance.playground?.change(name, value ?? "");
+  if (hasStarted && instance.options().playsOpening) instance.playground?.startOpening();
   goToRequestedMoment(instance);
 }
 

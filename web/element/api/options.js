@@ -57,7 +57,37 @@ export function readOptions(element, seed) {
     fullPage,
     version: COMMIT ? `${VERSION} (${COMMIT})` : VERSION,
     plainAddress: fullPage && !asksForHistory(element),
+    playsOpening: playsOpening(element),
   });
+}
+
+/**
+ * Whether an embed plays by itself, and its author has chosen no history. The program then plays its opening, unless
+ * the cluster has zones or a workload.
+ * @param {HTMLElement} element
+ */
+export function playsOpening(element) {
+  const choosesHistory = ["seed", "at"].some((name) => element.getAttribute(name)?.trim()) || hasContent(element);
+  return element.hasAttribute("autoplay") && !element.hasAttribute("full-page") && !choosesHistory;
+}
+
+/**
+ * Whether the element will show the usual picture of a new cluster with five servers.
+ * @param {HTMLElement} element
+ */
+export function isDefaultCluster(element) {
+  const attribute = (/** @type {string} */ name) => element.getAttribute(name)?.trim() ?? "";
+  const looksUsual = !["zones", "show", "layers", "names"].some(attribute);
+  return looksUsual && ["", "5"].includes(attribute("nodes")) && !hasContent(element);
+}
+
+/**
+ * Whether the element has something to open, instead of starting a new cluster.
+ * @param {HTMLElement} element
+ */
+function hasContent(element) {
+  const { trace, example, src, scenario } = requestedContent(element);
+  return Boolean(trace || example || src || scenario || element.getAttribute("state")?.trim());
 }
 
 /**

@@ -24,12 +24,12 @@ export function themeAround(element) {
 }
 
 /**
- * The background color of the nearest ancestor that has one.
+ * The background color of the element, or else of the nearest ancestor that has one.
  * @param {Element} element
  */
 export function colorBehind(element) {
   /** @type {Node | null} */
-  let node = element.assignedSlot ?? element.parentNode;
+  let node = element;
   while (node) {
     if (isElement(node)) {
       const color = getComputedStyle(node).backgroundColor;

@@ -17,7 +17,7 @@ import { saveChoice } from "../full-page/choices.js";
 import { guessEncoding } from "./encoding.js";
 import { addEntry as addHistoryEntry } from "../full-page/history.js";
 import { parseLink, repairLink } from "./link-parser.js";
-import { requestedContent } from "../api/options.js";
+import { playsOpening, requestedContent } from "../api/options.js";
 import { exampleOrigin, formatScenarioFile, pack, parseScenarioFile, unpack } from "./scenario.js";
 import { downloadScript, tooLarge } from "./script-file.js";
 import { openClass, openEditor } from "../full-page/teaching.js";
@@ -110,6 +110,10 @@ export class Opener {
     const code = wanted.code ?? element.getAttribute("state");
     const seed = element.getAttribute("seed") ?? "";
     const isValid = code ? playground.change("state", code) : playground.change("seed", seed);
+    if (playsOpening(element)) {
+      playground.startOpening();
+      this.#autoplay();
+    }
     this.onSettled(isValid ? "recording" : undefined);
   }
 
@@ -236,8 +240,12 @@ export class Opener {
       if (hasMoved) playground?.pause();
     } else if (!isPage && (step || element.hasAttribute("state"))) {
       // A step and a shared moment open paused. The full page always has `autoplay`, so there they stay paused.
-      if (!matchMedia("(prefers-reduced-motion: reduce)").matches) playground?.play();
+      this.#autoplay();
     }
+  }
+
+  #autoplay() {
+    if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.#instance.playground?.play();
   }
 
   /**

@@ -44,8 +44,12 @@ impl App {
         // A click selects a server before crashing it, so selecting must not clear `awaits_play`.
         let only_selects = matches!(action, Action::Mark { .. } | Action::Select(_));
         let resumes_playback = self.note_action(&action);
+        let is_intervention = action.is_intervention();
 
         self.act(action);
+        if is_intervention {
+            self.note_crash(&self.drawing.scene);
+        }
         if plays_to_stop && prefers_reduced_motion() && self.session.get_mut().is_playing() {
             self.act(Action::SkipToStop);
         }

@@ -198,6 +198,7 @@ impl App {
         // Adopt the scene and report what has changed.
         let before = std::mem::replace(&mut self.drawing.scene, scene);
         needs_render |= self.report_changes(ctx, &before);
+        needs_render |= self.update_invitation();
         // The viewport reports its own changes, so a frame need not ask the browser about them.
         if pace != Pace::Playing || !self.drawing.scene.playing {
             self.start_or_stop_frames();

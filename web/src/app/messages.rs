@@ -20,6 +20,7 @@ use super::element_script::ElementScript;
 use super::viewport_observer::ViewportChange;
 use super::{App, AttributeChange, editor, examples, files, frames, job, traces};
 use crate::menus::share::ShareStatus;
+use crate::page::frame;
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ui::{Intent, Tab};
 
@@ -148,6 +149,7 @@ impl App {
             Msg::LookChanged => {
                 if let Some(root) = self.root.element() {
                     self.fit_sequence(&root);
+                    frame::set_caption_room(&root, &self.drawing.scene, self.ui.locale);
                 }
                 return false;
             }

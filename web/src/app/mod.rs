@@ -76,6 +76,7 @@ use crate::page::panels::Panels;
 use crate::page::state::Appearance;
 use crate::page::{Page, frame};
 use crate::ring::canvas_renderer::CanvasRenderer;
+use crate::ring::invitation::Invitation;
 use crate::ring::message_drag::MessageDrag;
 use crate::ring::partition_line::Partitioning;
 use crate::ui::{Ui, translation};
@@ -109,6 +110,8 @@ pub(crate) struct App {
     /// Whether the page opened paused on the first steps and has not played yet. If so, the first write or crash starts
     /// playback.
     awaits_play: bool,
+    /// Whether this cluster is a plain embed's opening. A script that seeks expects no write that it has not made.
+    plays_opening: Cell<bool>,
     /// Whether the user has changed or paused this cluster.
     reader: Cell<Reader>,
     examples: Examples,
@@ -126,6 +129,8 @@ pub(crate) struct App {
     pub(crate) names: Cell<ServerNames>,
     appearance: Appearance,
     panels: Panels,
+    /// The invitation on screen.
+    invitation: Invitation,
     /// The partition that the user is drawing or picking.
     partitioning: Partitioning,
 
@@ -164,7 +169,8 @@ impl Component for App {
         } = Startup::run(ctx, reduced_motion);
 
         let scene = session.scene();
-        let appearance = Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len()));
+        let mut appearance = Appearance::new(options, Frame::of(size.0, size.1, scene.servers.len()));
+        appearance.derive_for_scene(&scene);
         let locale = Locale {
             lang: options.lang,
             names: options.presentation.names,
@@ -181,6 +187,7 @@ impl Component for App {
             session: RefCell::new(session),
             trace: RefCell::default(),
             awaits_play,
+            plays_opening: Cell::new(options.plays_opening),
             reader: Cell::default(),
             examples: Examples::default(),
             job,
@@ -191,6 +198,7 @@ impl Component for App {
             names: Cell::new(options.presentation.names),
             appearance,
             panels: Panels::new(options),
+            invitation: Invitation::Nothing,
             partitioning: Partitioning::default(),
             drawing,
             root: Root::new(MessageDrag::new(canvas, ui.clone())),
@@ -215,14 +223,17 @@ impl Component for App {
     fn view(&self, ctx: &Context<App>) -> Html {
         translation::before_render();
         let lang = self.ui.locale.lang;
+        let now_us = self.now().us;
         let page = Page {
             ui: &self.ui,
             scene: &self.drawing.scene,
             servers: &self.drawing.servers,
             picture: &self.drawing.picture,
+            now_us,
             seed: self.session.borrow().seed(),
             awaits_play: self.awaits_play,
             has_acted: self.reader.get().has_acted,
+            invitation: self.invitation,
             appearance: self.appearance,
             panels: &self.panels,
             partitioning: self.partitioning,
@@ -320,9 +331,29 @@ impl App {
 
     pub(crate) fn act_for_script(&self, action: Action) {
         let changes_cluster = action.changes_cluster();
+        if matches!(action, Action::SeekTo { .. }) {
+            self.prepare_to_seek();
+        }
         self.act(action);
         if changes_cluster {
             self.session.borrow_mut().forget_episode();
+        }
+    }
+
+    /// Gives a new cluster the opening, or only its result if the reader prefers reduced motion.
+    pub(crate) fn start_opening(&self) {
+        self.plays_opening.set(true);
+        let mut session = self.session.borrow_mut();
+        session.start_opening();
+        if reader::prefers_reduced_motion() {
+            session.finish_opening();
+        }
+    }
+
+    /// Must be called before the script seeks.
+    fn prepare_to_seek(&self) {
+        if self.plays_opening.get() {
+            self.session.borrow_mut().cancel_opening_write();
         }
     }
 
@@ -348,6 +379,7 @@ impl App {
     /// Prepares for a different history: closes the trace, and forgets what the reader did and how far time had run.
     fn reset_playback(&self) {
         self.trace.take();
+        self.plays_opening.take();
         self.reader.take();
         self.drawing.ran_to_us.take();
     }

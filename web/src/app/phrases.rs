@@ -16,6 +16,9 @@ impl App {
     pub(crate) fn answer(&self, kind: &str, text: &str) -> Result<bool, Text> {
         let names = self.read(|_, _, locale| locale.names);
         let phrase = Phrase { text, names };
+        if kind == "skip-to" {
+            self.prepare_to_seek();
+        }
         let mut session = self.session.borrow_mut();
         // A trace of another program has no simulated cluster to act on.
         if self.trace.borrow().is_some() {

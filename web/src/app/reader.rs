@@ -1,4 +1,5 @@
-//! Tracks whether the reader has changed or paused the cluster, to decide whether an action starts playback.
+//! Tracks what the reader has done to the cluster, to decide whether an action starts playback, and what they are
+//! invited to do next.
 //!
 //! Crashing a server would show no consequences while time is stopped. Such an intervention therefore starts playback,
 //! unless the reader has paused on purpose.
@@ -8,12 +9,14 @@ use playground_session::model::{PartSet, Scene, Selection};
 use playground_session::session::Action;
 
 use super::App;
+use crate::ring::invitation::Invitation;
 use crate::ui::dom;
 
 #[derive(Clone, Copy, Default)]
 pub(super) struct Reader {
     /// Whether the reader has changed the cluster.
     pub(super) has_acted: bool,
+    invitation: Invitation,
     /// Whether the reader, rather than the author or a caption, has stopped time.
     has_paused: bool,
     /// Whether the reader is going through the messages in flight, which counts as a pause until the details close.
@@ -25,6 +28,7 @@ impl Reader {
     fn after(self, action: &Action, scene: &Scene) -> Reader {
         Reader {
             has_acted: self.has_acted || action.is_intervention(),
+            invitation: self.invitation,
             has_paused: match action {
                 Action::TogglePlay => scene.playing,
                 Action::StepForward | Action::StepBack | Action::NextStage | Action::WriteAndFollow => true,
@@ -54,6 +58,35 @@ impl App {
 
         let is_puzzle = scene.example.as_ref().is_some_and(OpenExample::is_attempt);
         scene.trace.is_none() && !is_puzzle && !prefers_reduced_motion()
+    }
+
+    /// Records the first crash that the reader causes. `before` is the scene from before their intervention.
+    pub(super) fn note_crash(&self, before: &Scene) {
+        let reader = self.reader.get();
+        let after = self.player().scene();
+        let mut down = after.situation.down.iter();
+        if reader.invitation == Invitation::Crash
+            && let Some(&server) = down.find(|server| !before.situation.down.contains(server))
+        {
+            let invitation = Invitation::Restart(server);
+            self.reader.set(Reader { invitation, ..reader });
+        }
+    }
+
+    /// Decides what to invite the reader to do in the scene on screen. Returns whether that has changed.
+    pub(super) fn update_invitation(&mut self) -> bool {
+        let reader = self.reader.get_mut();
+        if let Invitation::Restart(server) = reader.invitation
+            && !self.drawing.scene.situation.down.contains(&server)
+        {
+            reader.invitation = Invitation::Nothing;
+        }
+        let invitation = if self.plays_opening.get() && self.session.get_mut().is_opening_under_way() {
+            Invitation::Nothing
+        } else {
+            reader.invitation
+        };
+        std::mem::replace(&mut self.invitation, invitation) != invitation
     }
 
     /// On the whole page, a script that pauses stands in for the reader. In a figure, it stands in for the author.

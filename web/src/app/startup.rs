@@ -50,16 +50,16 @@ impl Startup {
     }
 }
 
-/// The session that a playground starts with. The full page without parameters plays a fixed introduction, or shows
-/// only its result if the user prefers reduced motion. Otherwise, the attributes describe the cluster.
+/// The session that a playground starts with, whose cluster the attributes describe. A plain embed and the full page
+/// without parameters play the opening, or show only its result if the user prefers reduced motion.
 fn first_session(options: &Options, reduced_motion: bool) -> Session {
-    let mut session = if !options.is_plain_address {
-        Session::with_config(options.config.clone(), options.seed)
-    } else if reduced_motion {
-        Session::opening_result()
-    } else {
-        Session::opening()
-    };
+    let mut session = Session::with_config(options.config.clone(), options.seed);
+    if options.is_plain_address || options.plays_opening {
+        session.start_opening();
+        if reduced_motion {
+            session.finish_opening();
+        }
+    }
     if let Some(milli) = options.slowdown_milli {
         session.update(Action::set_speed(milli, options.is_paced));
     }

@@ -8,7 +8,7 @@
 
 use playground_session::clip::{Clip, Look};
 use playground_session::model::sequence_options::PictureKind;
-use playground_session::model::{Layers, PartSet};
+use playground_session::model::{Layer, Layers, PartSet};
 use playground_session::palette::Theme;
 use playground_session::picture::svg::{Colors, Element};
 use playground_session::picture::{Arrangement, Still};
@@ -60,6 +60,9 @@ impl App {
             .is_some_and(|look| look.picture != PictureKind::Sequence);
         let layers = if is_replaced {
             scene.presentation().layers.unwrap_or(Layers::DEFAULT)
+        } else if appearance.has_key_in_menu {
+            // A saved picture has no menu.
+            appearance.layers.with(Layer::Key)
         } else {
             appearance.layers
         };

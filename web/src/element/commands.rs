@@ -21,6 +21,13 @@ impl Playground {
         self.send(Msg::Play);
     }
 
+    /// Gives a cluster that has just been started the opening: an uncontested election and one write.
+    #[wasm_bindgen(js_name = startOpening)]
+    pub fn start_opening(&self) {
+        self.with_app(App::start_opening);
+        self.send(Msg::Refresh);
+    }
+
     /// Pauses playback.
     pub fn pause(&self) {
         self.with_app(App::note_pause_by_script);

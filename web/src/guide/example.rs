@@ -186,18 +186,22 @@ pub(super) fn would_skip(open: &OpenExample, lines: Option<&Lines>) -> bool {
     open.is_running && !lines.is_some_and(|lines| lines.are_steppable)
 }
 
-/// Skips the rest of the step, or replays the step once it is over.
-pub(super) fn skip_or_replay_button(open: &OpenExample, lines: Option<&Lines>, ui: &Ui) -> Html {
+/// Skips the rest of the step, or replays the step once it is over. Returns the action's name, its icon and the action.
+pub(super) fn skip_or_replay(open: &OpenExample, lines: Option<&Lines>) -> Option<(Text, &'static str, Action)> {
     const SKIP_ICON: &str = "M3.5 3.5V12.5L10 8ZM12.5 3.5V12.5";
     const REPLAY_ICON: &str = "M3 6.2A5.3 5.3 0 1 1 3.2 10.3M2.5 2.5V6.5H6.5";
-    let (name, icon, action) = if lines.is_some_and(|lines| lines.are_steppable && lines.current.is_some()) {
-        (words::skip_step(), SKIP_ICON, Action::SkipToStop)
+    if lines.is_some_and(|lines| lines.are_steppable && lines.current.is_some()) {
+        Some((words::skip_step(), SKIP_ICON, Action::SkipToStop))
     } else if open.can_replay() {
-        (words::replay_step(), REPLAY_ICON, Action::ReplayToStop)
+        Some((words::replay_step(), REPLAY_ICON, Action::ReplayToStop))
     } else {
-        return Html::default();
-    };
-    icon_button("icon plain", &name, icon, Some(ui.click(action)), ui)
+        None
+    }
+}
+
+pub(super) fn skip_or_replay_button(open: &OpenExample, lines: Option<&Lines>, ui: &Ui) -> Option<Html> {
+    let (name, icon, action) = skip_or_replay(open, lines)?;
+    Some(icon_button("icon plain", &name, icon, Some(ui.click(action)), ui))
 }
 
 /// `path` is an SVG path in a 16×16 box.

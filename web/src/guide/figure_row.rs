@@ -1,30 +1,33 @@
-//! The one row below a figure: an invitation to click, and either the example's steps or the cluster's controls.
+//! The one row below an embed: its main buttons, play or pause, and a menu. Words fill the rest: a notice, the title of
+//! the figure's image, and a [`Prompt`].
 //!
-//! `page/figure.rs` chooses the row's [`Prompt`], on the left, and its [`Controls`], on the right.
+//! `page/figure.rs` chooses the prompt and the [`Controls`].
 //!
 //! A host page can hide the prompt and its buttons with `::part(invitation)`, and size the row with `::part(controls)`.
 
+use std::rc::Rc;
+
 use playground_session::model::example::OpenExample;
 use playground_session::model::rules::rule_texts;
-use playground_session::model::sequence_options::PictureKind;
 use playground_session::model::{Lines, Scene, Selection};
 use playground_session::session::{Action, Rule};
 use playground_text::{Text, cluster, controls, examples as words, properties, rules};
 use yew::prelude::*;
 
 use super::example::{self, icon_button};
-use super::{line_bar, picture_switch};
-use crate::menus::controls::{HEAL, PLAY_OR_PAUSE};
-use crate::ui::{Intent, Part, Tab, Ui};
+use super::line_bar;
+use crate::menus::controls::HEAL;
+use crate::ui::prose::prose;
+use crate::ui::{Intent, Part, Ui};
 
 // SVG paths in a 16×16 box.
 const PLAY_ICON: &str = "M5 3.5V12.5L12.5 8Z";
 const PAUSE_ICON: &str = "M5.5 3.5V12.5M10.5 3.5V12.5";
-const CONTROLS_ICON: &str = "M2 4H14M2 8H14M2 12H14M5 2.5V5.5M11 6.5V9.5M7 10.5V13.5";
-const FULL_PAGE_ICON: &str = "M9.5 2.5H13.5V6.5M13 3L8 8M12 10V13.5H2.5V4H6";
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
+    /// The example's title. The style sheet shows it if the figure has replaced an image, which has it too.
+    pub(crate) title: Option<Rc<str>>,
     pub(crate) prompt: Prompt,
     pub(crate) rules_off: Vec<Rule>,
     /// Says which guarantee is violated, unless the figure has another way to its details.
@@ -32,15 +35,13 @@ pub(crate) struct Props {
     pub(crate) controls: Controls,
     /// The lines through which the controls step.
     pub(crate) lines: Option<Lines>,
+    /// Whether the row needs a button for that, because it has no menu.
     pub(crate) can_start_over: bool,
     /// The number of the step in which the reader has left the example.
     pub(crate) return_number: Option<usize>,
     /// Whether links are cut, and no other button heals them.
     pub(crate) needs_heal: bool,
-    /// The picture on screen, if the reader can choose another.
-    pub(crate) picture: Option<PictureKind>,
-    /// If the figure is the page itself: its Back and Next, which lead on to other examples.
-    pub(crate) page_buttons: Option<Part>,
+    pub(crate) menu: Option<Part>,
     pub(crate) ui: Ui,
 }
 
@@ -49,7 +50,9 @@ pub(crate) enum Prompt {
     Nothing,
     /// Invites the reader to click a server to crash it.
     Crash,
-    /// Also says that a click restarts a crashed server.
+    /// Says how to restart the server that the reader has crashed.
+    Restart(u64),
+    /// Invites the reader to crash a server, or to restart a crashed one.
     CrashOrRestart,
     /// What came of the reader's action, in a figure that has no caption to say so.
     News {
@@ -66,6 +69,29 @@ impl Prompt {
             Prompt::CrashOrRestart
         }
     }
+
+    /// An invitation is rendered for both mouse and touch, and the style sheet shows one of the two.
+    pub(super) fn view(&self, ui: &Ui) -> Html {
+        let [click, tap] = match *self {
+            Prompt::Nothing => return Html::default(),
+            Prompt::News { ref text, is_past } => {
+                let class = classes!("news", is_past.then_some("past-line"));
+                return html! { <span {class}>{ text.text(ui.locale) }</span> };
+            }
+            Prompt::Crash => [words::click_to_crash(), words::tap_to_crash()],
+            Prompt::Restart(server) => [
+                words::click_server_to_restart(server),
+                words::tap_server_to_restart(server),
+            ],
+            Prompt::CrashOrRestart => [words::click_to_restart(), words::tap_to_restart()],
+        };
+        html! {
+            <>
+                <span class="by-mouse">{ click.text(ui.locale) }</span>
+                <span class="by-finger">{ tap.text(ui.locale) }</span>
+            </>
+        }
+    }
 }
 
 #[derive(PartialEq)]
@@ -78,11 +104,11 @@ pub(crate) enum Controls {
         guess: Option<usize>,
         playing: bool,
     },
-    /// Play or Pause, Back and Next, on the way to a goal of the embedding page.
+    /// Back and Next, on the way to a goal of the embedding page.
     Goal {
         playing: bool,
     },
-    /// The buttons that act on a free-running cluster, followed by Play or Pause.
+    /// The buttons that act on a free-running cluster.
     Cluster {
         actions: Part,
         playing: bool,
@@ -92,17 +118,33 @@ pub(crate) enum Controls {
 pub(crate) fn view(props: &Props) -> Html {
     let ui = &props.ui;
     let has_controls = props.controls != Controls::None;
+    let verdict = match &props.controls {
+        Controls::Stops { open, guess, .. } => example::verdict(open, *guess, ui.locale),
+        _ => None,
+    };
+    // The verdict on a guess needs the notice's room.
+    let notice = violation_button(props).or_else(|| rules_off(&props.rules_off, ui).filter(|_| verdict.is_none()));
+    let prompt = match verdict {
+        Some(verdict) => html! { <div role="status">{ verdict }</div> },
+        None => props.prompt.view(ui),
+    };
     // Without controls, hiding the invitation must hide the whole row.
+    let (class, part) = if has_controls {
+        ("figure-row with-menu", "controls")
+    } else {
+        ("figure-row", "invitation")
+    };
     html! {
-        <div class="figure-row" part={if has_controls { "controls" } else { "invitation" }}>
+        <div {class} {part}>
             <div class="lead">
-                { props.picture.map(|picture| picture_switch::view(picture, ui)) }
-                { violation_button(props).or_else(|| rules_off(props)) }
-                <div class="prompt" part="invitation">{ prompt(props) }</div>
+                if let Some(title) = &props.title { <p class="title">{ prose(title, ui.locale) }</p> }
+                { notice }
+                <div class="prompt" part="invitation">{ prompt }</div>
+            </div>
+            <div class="buttons">
+                { main_buttons(props) }
                 if props.needs_heal {
-                    <button class="lone-heal" part="invitation" onclick={HEAL.on_click(ui)}>
-                        { cluster::heal().text(ui.locale) }
-                    </button>
+                    <button part="invitation" onclick={HEAL.on_click(ui)}>{ cluster::heal().text(ui.locale) }</button>
                 }
                 if props.can_start_over {
                     <button part="invitation" onclick={ui.click(Intent::StartOver)}>
@@ -114,15 +156,11 @@ pub(crate) fn view(props: &Props) -> Html {
                         { words::back_to_step(number as u64).text(ui.locale) }
                     </button>
                 }
-                { film_buttons(props) }
-                if props.page_buttons.is_some() {
-                    { all_controls_button(ui) }
-                } else if has_controls {
-                    { full_page_button(ui) }
-                }
             </div>
-            { buttons(props) }
-            { line_bar::view(props.lines.as_ref(), ui) }
+            if let Some(menu) = &props.menu {
+                <div class="tools">{ play_or_pause(&props.controls, ui) }{ menu.html() }</div>
+            }
+            { line_bar::indicator(props.lines.as_ref()) }
         </div>
     }
 }
@@ -137,167 +175,90 @@ fn violation_button(props: &Props) -> Option<Html> {
         off => rules::off_in_short(off as u64),
     };
     let onclick = ui.click(Action::Select(Selection::Guarantees));
-    Some(html! { <button class="rules-off" {title} {onclick}>{ "✗ " }{ label.text(ui.locale) }</button> })
+    Some(html! {
+        <button class="violation" {title} {onclick}>
+            <span class="rules-off">{ "✗ " }{ label.text(ui.locale) }</span>
+        </button>
+    })
 }
 
-/// Says that the cluster is not running Raft, and which rules it lacks. The verdict on a guess needs the room.
-fn rules_off(
-    Props {
-        rules_off,
-        controls,
-        ui,
-        ..
-    }: &Props,
-) -> Option<Html> {
-    let has_verdict =
-        matches!(controls, Controls::Stops { open, guess, .. } if example::verdict(open, *guess, ui.locale).is_some());
-    if rules_off.is_empty() || has_verdict {
+/// Says that the cluster is not running Raft, and which rules it lacks.
+pub(super) fn rules_off(off: &[Rule], ui: &Ui) -> Option<Html> {
+    if off.is_empty() {
         return None;
     }
     let statement = |&rule: &Rule| {
         let [statement, _consequence] = rule_texts(rule);
         statement.text(ui.locale)
     };
-    let statements: Vec<String> = rules_off.iter().map(statement).collect();
-    let label = rules::off_in_short(rules_off.len() as u64).text(ui.locale);
+    let statements: Vec<String> = off.iter().map(statement).collect();
+    let label = rules::off_in_short(off.len() as u64).text(ui.locale);
     Some(html! { <span class="rules-off" title={statements.join("\n")}>{ label }</span> })
 }
 
-/// Any tab but the example's brings back the whole layout.
-fn all_controls_button(ui: &Ui) -> Html {
-    let on_click = Some(ui.click(Intent::Tab(Tab::Story)));
-    icon_button("icon plain", &controls::all_controls(), CONTROLS_ICON, on_click, ui)
-}
-
-fn full_page_button(ui: &Ui) -> Html {
-    let on_click = Some(ui.click(Intent::Share("full")));
-    icon_button(
-        "icon plain full",
-        &controls::open_in_full(),
-        FULL_PAGE_ICON,
-        on_click,
-        ui,
-    )
-}
-
-fn play_button(is_playing: bool, ui: &Ui) -> Html {
-    let (class, name, icon) = if is_playing {
-        ("icon plain pause", controls::pause(), PAUSE_ICON)
-    } else {
-        ("icon plain", controls::play(), PLAY_ICON)
-    };
-    icon_button(class, &name, icon, PLAY_OR_PAUSE.on_click(ui), ui)
-}
-
-/// The buttons that skip, replay, play and pause an example's step.
-fn film_buttons(
-    Props {
-        controls, lines, ui, ..
-    }: &Props,
-) -> Option<Html> {
-    let Controls::Stops { open, playing, .. } = controls else {
-        return None;
-    };
-    let lines = lines.as_ref();
-    // At a caption, Next plays the film too, unless the film waits for its reader.
-    let waits = lines.is_some_and(|lines| lines.wait_for_reader) && open.reached < open.stop_count();
-    Some(html! {
-        <>
-            { example::skip_or_replay_button(open, lines, ui) }
-            if *playing || open.is_running || !open.is_at_stop || waits { { play_button(*playing, ui) } }
-        </>
-    })
-}
-
-/// The verdict on the reader's guess, or else the prompt. An invitation is rendered for both mouse and touch, and the
-/// style sheet shows one of the two.
-fn prompt(props: &Props) -> Html {
-    let Props {
-        prompt, controls, ui, ..
-    } = props;
-    if let Controls::Stops { open, guess, .. } = controls
-        && let Some(verdict) = example::verdict(open, *guess, ui.locale)
-    {
-        return html! { <div role="status">{ verdict }</div> };
-    }
-    let [click, tap] = match prompt {
-        Prompt::Nothing => return Html::default(),
-        Prompt::News { text, is_past } => {
-            let class = classes!("news", is_past.then_some("past-line"));
-            return html! { <span {class}>{ text.text(ui.locale) }</span> };
+/// After an example's last step, Play hands the cluster to the reader.
+fn play_or_pause(controls: &Controls, ui: &Ui) -> Html {
+    match controls {
+        Controls::None => Html::default(),
+        Controls::Stops {
+            open, playing: false, ..
+        } if open.is_at_stop && !open.is_running && open.reached == open.stop_count() => {
+            play_button(false, Action::LeaveExample, ui)
         }
-        Prompt::Crash => [words::click_to_crash(), words::tap_to_crash()],
-        Prompt::CrashOrRestart => [words::click_to_restart(), words::tap_to_restart()],
-    };
-    html! {
-        <>
-            <span class="by-mouse">{ click.text(ui.locale) }</span>
-            <span class="by-finger">{ tap.text(ui.locale) }</span>
-        </>
+        Controls::Stops { playing, .. } | Controls::Goal { playing } | Controls::Cluster { playing, .. } => {
+            play_button(*playing, Action::TogglePlay, ui)
+        }
     }
 }
 
-fn buttons(props: &Props) -> Html {
+pub(super) fn play_button(is_playing: bool, action: Action, ui: &Ui) -> Html {
+    let (name, icon) = if is_playing {
+        (controls::pause(), PAUSE_ICON)
+    } else {
+        (controls::play(), PLAY_ICON)
+    };
+    icon_button("icon plain", &name, icon, Some(ui.click(action)), ui)
+}
+
+fn main_buttons(props: &Props) -> Html {
     let Props { controls, ui, .. } = props;
     let lines = props.lines.as_ref();
-    if let Some(buttons) = &props.page_buttons {
-        return html! { <div class="buttons">{ buttons.html() }</div> };
-    }
     match controls {
         Controls::None => Html::default(),
         Controls::Stops { open, .. } => stop_buttons(open, lines, ui),
-        Controls::Goal { playing } => {
-            let next = lines
-                .and_then(|lines| lines.current)
-                .map(|_| ui.click(Action::NextLine));
-            html! {
-                <div class="buttons">
-                    { play_button(*playing, ui) }
-                    { example::back_button(None, lines, ui) }
-                    <button class="primary" aria-disabled={next.is_none().then_some("true")} onclick={next}>
-                        { words::next().text(ui.locale) }
-                    </button>
-                </div>
-            }
+        Controls::Goal { .. } => {
+            let has_next = lines.is_some_and(|lines| lines.current.is_some());
+            html! { <>{ example::back_button(None, lines, ui) }{ next_button(&words::next(), has_next, ui) }</> }
         }
-        Controls::Cluster { actions, playing } => {
-            let name = if *playing { controls::pause() } else { controls::play() };
-            html! {
-                <div class="buttons">
-                    { actions.html() }
-                    <button class="primary" aria-keyshortcuts="Space" onclick={PLAY_OR_PAUSE.on_click(ui)}>
-                        { name.text(ui.locale) }
-                    </button>
-                </div>
-            }
-        }
+        Controls::Cluster { actions, .. } => actions.html(),
     }
 }
 
-/// Back, the step counter and the forward button. At the last step, that button starts again, or lets the cluster run
-/// if there is only one step.
+/// Back, the step counter and Next. A single step without lines needs none of them.
 fn stop_buttons(open: &OpenExample, lines: Option<&Lines>, ui: &Ui) -> Html {
-    let (forward, action) = if example::would_skip(open, lines) {
-        (words::skip(), Action::NextLine)
-    } else if open.reached < open.stop_count() {
-        (words::next(), Action::NextLine)
-    } else if open.stop_count() == 1 {
-        (controls::play(), Action::LeaveExample)
-    } else {
-        (words::start_over(), Action::GoToStop(0))
-    };
-
+    let would_skip = example::would_skip(open, lines);
+    let has_next = would_skip || open.reached < open.stop_count();
+    let has_lines = lines.is_some_and(|lines| lines.are_steppable && !lines.texts.is_empty());
+    let has_back = open.stop_count() > 1 || has_lines;
+    let forward = if would_skip { words::skip() } else { words::next() };
     html! {
-        <div class="buttons">
-            if open.stop_count() > 1 || lines.is_some_and(|lines| lines.are_steppable && !lines.texts.is_empty()) {
-                { example::back_button(Some(open), lines, ui) }
-            }
+        <>
+            if has_back { { example::back_button(Some(open), lines, ui) } }
             if open.stop_count() > 1 {
                 <span>
                     { words::step_in_short(open.shown_number() as u64, open.stop_count() as u64).text(ui.locale) }
                 </span>
             }
-            <button class="primary" onclick={ui.click(action)}>{ forward.text(ui.locale) }</button>
-        </div>
+            if has_back || has_next { { next_button(&forward, has_next, ui) } }
+        </>
+    }
+}
+
+fn next_button(label: &Text, is_enabled: bool, ui: &Ui) -> Html {
+    let onclick = is_enabled.then(|| ui.click(Action::NextLine));
+    html! {
+        <button class="primary" aria-disabled={(!is_enabled).then_some("true")} {onclick}>
+            { label.text(ui.locale) }
+        </button>
     }
 }

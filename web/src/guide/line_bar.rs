@@ -9,7 +9,7 @@ use crate::ui::Ui;
 
 /// One segment for each line. The keyboard has Back and Next instead, so the segments add no tab stops.
 pub(super) fn view(lines: Option<&Lines>, ui: &Ui) -> Html {
-    let Some(lines) = lines.filter(|lines| lines.are_steppable && lines.were_shown) else {
+    let Some(lines) = lines.filter(|lines| has_bar(lines)) else {
         return Html::default();
     };
     let segment = |index: usize| {
@@ -27,4 +27,20 @@ pub(super) fn view(lines: Option<&Lines>, ui: &Ui) -> Html {
         }
     };
     html! { <div class="line-bar">{ for (0..lines.texts.len()).map(segment) }</div> }
+}
+
+/// The same bar without buttons, for an embed. Its row has no room to make them large enough for a finger.
+pub(super) fn indicator(lines: Option<&Lines>) -> Html {
+    let Some(lines) = lines.filter(|lines| has_bar(lines)) else {
+        return Html::default();
+    };
+    let segment = |index: usize| {
+        let class = (index < lines.earlier().len()).then_some("passed");
+        html! { <i {class} aria-current={(lines.current == Some(index)).then_some("step")} /> }
+    };
+    html! { <div class="line-bar" aria-hidden="true">{ for (0..lines.texts.len()).map(segment) }</div> }
+}
+
+fn has_bar(lines: &Lines) -> bool {
+    lines.are_steppable && lines.were_shown
 }

@@ -12,8 +12,17 @@ const RING_ICON: &str =
 const LOGS_ICON: &str = "M1.5 3H14.5V13H1.5ZM1.5 8H14.5M6 3V13M10 3V13";
 const SEQUENCE_ICON: &str = "M2 2V14M14 2V14M2 5H11L9 3M14 11H5L7 13";
 
+/// Each picture, with its name and its icon.
+pub(super) fn pictures() -> [(PictureKind, Text, &'static str); 3] {
+    [
+        (PictureKind::Ring, controls::ring(), RING_ICON),
+        (PictureKind::Logs, controls::logs(), LOGS_ICON),
+        (PictureKind::Sequence, sequence::tab(), SEQUENCE_ICON),
+    ]
+}
+
 pub(crate) fn view(shown: PictureKind, ui: &Ui) -> Html {
-    let button = |picture: PictureKind, name: Text, icon: &'static str| {
+    let button = |(picture, name, icon): (PictureKind, Text, &'static str)| {
         let name = name.text(ui.locale);
         html! {
             <button
@@ -29,9 +38,7 @@ pub(crate) fn view(shown: PictureKind, ui: &Ui) -> Html {
     };
     html! {
         <span class="picture-switch" role="group" aria-label={controls::picture().text(ui.locale)}>
-            { button(PictureKind::Ring, controls::ring(), RING_ICON) }
-            { button(PictureKind::Logs, controls::logs(), LOGS_ICON) }
-            { button(PictureKind::Sequence, sequence::tab(), SEQUENCE_ICON) }
+            { for pictures().map(button) }
         </span>
     }
 }

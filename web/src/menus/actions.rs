@@ -177,7 +177,7 @@ fn is_quiz_on(state: &RowState) -> bool {
 
 /// Closes the menu that holds the clicked item. If the item opens a popover, that popover then replaces the menu
 /// instead of covering it.
-pub(super) fn close_menu(event: &Event) {
+pub(crate) fn close_menu(event: &Event) {
     if let Some(menu) = dom::closest(event, ".popover") {
         let _ = menu.unchecked_into::<HtmlElement>().hide_popover();
     }

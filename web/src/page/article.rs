@@ -4,8 +4,8 @@
 use playground_session::model::PartSet;
 use yew::prelude::*;
 
-use super::{Page, parts};
-use crate::guide::figure_row::{self, Controls, Prompt};
+use super::{Page, invitation, parts};
+use crate::guide::figure_row::{self, Controls};
 use crate::ui::{Part, Tab};
 
 /// The parts that are shown. The captions of an example or a trace take the place of the headline, and need the guide.
@@ -42,7 +42,7 @@ pub(crate) fn view(page: &Page) -> Html {
     };
     html! {
         <>
-            if show.has(PartSet::RING) { { page.stage(invitation(page).unwrap_or_default().html()) } }
+            if show.has(PartSet::RING) { { page.stage(invitation_row(page).unwrap_or_default().html()) } }
             if show.has(PartSet::SEQUENCE) { { parts::sequence(page).html() } }
             // Readers who can switch a rule off must see what breaks.
             if show.has(PartSet::GUARANTEES) || show.has(PartSet::RULES) {
@@ -60,7 +60,7 @@ pub(crate) fn view(page: &Page) -> Html {
 }
 
 /// Says that servers can be clicked, unless the panel has a task or captions of its own.
-fn invitation(page: &Page) -> Option<Part> {
+fn invitation_row(page: &Page) -> Option<Part> {
     let Page { scene, appearance, .. } = page;
     let has_captions = scene.example.as_ref().is_some_and(|open| open.example.has_captions());
     if has_captions || scene.trace.is_some() || appearance.is_readonly {
@@ -69,13 +69,13 @@ fn invitation(page: &Page) -> Option<Part> {
     let props = figure_row::Props {
         rules_off: page.scene.cluster.off.clone(),
         violated: None,
-        prompt: Prompt::invitation(scene),
+        title: None,
+        prompt: invitation::prompt(page),
         controls: Controls::None,
         lines: None,
         can_start_over: page.has_acted,
         return_number: None,
-        picture: None,
-        page_buttons: None,
+        menu: None,
         needs_heal: page.needs_heal_button(),
         ui: page.ui.clone(),
     };

@@ -7,7 +7,8 @@
 //! A figure *has stops* if it shows an example's captions. Its controls are then Back and Next. If the reader changes
 //! the cluster, they have *left* the example, and get the cluster's controls instead.
 //!
-//! On a phone, the page shows an example in this layout, with a title and the ways on to other examples.
+//! On a phone, the page shows an example in this layout, with a title and its own row, which leads on to other
+//! examples.
 //!
 //! A [`Part`] is a view function together with its properties. The default one renders nothing.
 
@@ -18,9 +19,9 @@ use playground_session::picture::sequence::is_numbered_live;
 use playground_session::view::narration;
 use yew::prelude::*;
 
-use super::{Page, parts};
+use super::{Page, invitation, parts};
 use crate::guide::figure_row::{self, Controls, Prompt};
-use crate::guide::{caption, example};
+use crate::guide::{caption, example, figure_menu, page_row};
 use crate::logs::table_key;
 use crate::ui::Part;
 
@@ -131,7 +132,12 @@ fn caption(page: &Page) -> Part {
 
 /// The row below the figure, unless it would be empty.
 fn control_row(page: &Page) -> Option<Part> {
+    if page.is_phone_figure() {
+        return page_row(page);
+    }
+    let open = page.scene.example.as_ref();
     let controls = controls(page);
+    let has_controls = controls != Controls::None;
     let prompt = prompt(page);
     let rules_off = page.scene.cluster.off.clone();
     let violated = match controls {
@@ -144,35 +150,52 @@ fn control_row(page: &Page) -> Option<Part> {
             .iter()
             .find(|property| property.violation.is_some()),
     };
-    if prompt == Prompt::Nothing && controls == Controls::None && rules_off.is_empty() && violated.is_none() {
+    if prompt == Prompt::Nothing && !has_controls && rules_off.is_empty() && violated.is_none() {
         return None;
     }
 
-    // Beside Back and Next, there is no room for the button that heals the network. The captions say what happens to
-    // the network anyway.
+    // While the reader follows an example, its captions say what happens to the network.
     let needs_heal = page.needs_heal_button() && !matches!(controls, Controls::Stops { .. });
+    let lines = match controls {
+        Controls::Stops { .. } | Controls::Goal { .. } => page.scene.lines.clone(),
+        Controls::None | Controls::Cluster { .. } => None,
+    };
+    let menu = figure_menu::Props {
+        picture: page.switchable_picture(),
+        stops: open.filter(|_| has_stops(page)).cloned(),
+        lines: lines.clone(),
+        has_ring: page.appearance.pictures().has(PartSet::RING),
+        ui: page.ui.clone(),
+    };
     let props = figure_row::Props {
+        title: open.map(|open| open.example.title.clone()),
         prompt,
         rules_off,
         violated: violated.map(Property::verdict),
-        lines: match controls {
-            Controls::Stops { .. } | Controls::Goal { .. } => page.scene.lines.clone(),
-            Controls::None | Controls::Cluster { .. } => None,
-        },
+        lines,
         controls,
-        can_start_over: page.has_acted && !has_stops(page),
-        return_number: page
-            .scene
-            .example
-            .as_ref()
-            .filter(|_| has_left_stops(page))
-            .map(|open| open.return_number),
+        can_start_over: page.has_acted && !has_controls,
+        return_number: open.filter(|_| has_left_stops(page)).map(|open| open.return_number),
         needs_heal,
-        picture: page.switchable_picture(),
-        page_buttons: example_part(page, example::back_and_next),
+        menu: has_controls.then(|| Part::new(figure_menu::view, menu)),
         ui: page.ui.clone(),
     };
     Some(Part::new(figure_row::view, props))
+}
+
+/// The row below the page's own figure.
+fn page_row(page: &Page) -> Option<Part> {
+    let props = page_row::Props {
+        open: page.scene.example.clone()?,
+        lines: page.scene.lines.clone(),
+        playing: page.scene.playing,
+        picture: page.switchable_picture()?,
+        rules_off: page.scene.cluster.off.clone(),
+        prompt: prompt(page),
+        buttons: example_part(page, example::back_and_next)?,
+        ui: page.ui.clone(),
+    };
+    Some(Part::new(page_row::view, props))
 }
 
 /// Back and Next while the reader follows an example. Otherwise the cluster's controls, if the author has asked for
@@ -183,8 +206,7 @@ fn controls(page: &Page) -> Controls {
     match &scene.example {
         Some(open) if has_stops(page) && !open.has_left => Controls::Stops {
             open: open.clone(),
-            // The page has room for the verdict above the caption.
-            guess: guess(page).filter(|_| !page.is_phone_figure()),
+            guess: guess(page),
             playing: scene.playing,
         },
         _ if shows_controls && steps_to_goal(page) => Controls::Goal { playing: scene.playing },
@@ -210,20 +232,23 @@ fn has_left_stops(page: &Page) -> bool {
     has_stops(page) && page.scene.example.as_ref().is_some_and(|open| open.has_left)
 }
 
-/// The text in the control row. It invites the reader to click a server, if that is possible. In a figure without
-/// captions, a one-line summary of the cluster (the headline) replaces the invitation once the reader has acted.
+/// The text in the control row. It invites the reader to click a server, if that is possible and no label does. In a
+/// figure without captions, a one-line summary of the cluster (the headline) takes its place once the reader has acted.
 fn prompt(page: &Page) -> Prompt {
     let Page { scene, appearance, .. } = page;
     let show = appearance.show;
     let has_servers = show.has(PartSet::RING) || show.has(PartSet::SEQUENCE) || show.has(PartSet::LOGS);
     if appearance.is_readonly || !has_servers {
-        Prompt::Nothing
-    } else if page.has_acted && !show.has_captions() {
+        return Prompt::Nothing;
+    }
+    let invitation = invitation::prompt(page);
+    let awaits_first_crash = invitation == Prompt::Crash && show.has(PartSet::CONTROLS);
+    if page.has_acted && !show.has_captions() && !awaits_first_crash {
         Prompt::News {
             text: narration(scene, appearance.layers).main,
             is_past: scene.has_past_subtitle(),
         }
     } else {
-        Prompt::invitation(scene)
+        invitation
     }
 }

@@ -6,8 +6,11 @@
 
 use js_sys::{Function, Promise, Reflect};
 use playground_session::layout::Frame;
-use playground_session::model::Scene;
+use playground_session::model::example::Stop;
+use playground_session::model::{Scene, prose};
+use playground_session::picture::poster;
 use playground_session::picture::sequence::Heights;
+use playground_text::Locale;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, HtmlElement};
@@ -83,6 +86,17 @@ pub(crate) fn set_sequence_height(root: &Element, heights: Option<Heights>) {
             None => drop(container.style().remove_property(name)),
         }
     }
+}
+
+/// Tells `figure.css` how much room the open example's image has for its captions.
+pub(crate) fn set_caption_room(root: &Element, scene: &Scene, locale: Locale) {
+    let stops = scene.example.as_ref().map_or(&[][..], |open| &open.example.stops);
+    let caption = |stop: &Stop| prose::spans(&stop.text, locale.names);
+    let choices = |stop: &Stop| stop.choices().map(|(choices, _)| choices.to_vec()).unwrap_or_default();
+    let captions: Vec<_> = stops.iter().map(caption).collect();
+    let choices: Vec<_> = stops.iter().map(choices).collect();
+    let room = poster::caption_room(&captions, &choices, poster::WIDTH);
+    set_css_number(root, "--poster-caption-pixels", room);
 }
 
 /// The element's box around the playground, which reserves its height.

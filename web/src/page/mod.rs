@@ -16,6 +16,7 @@ mod article;
 pub(crate) mod classroom;
 mod figure;
 pub(crate) mod frame;
+mod invitation;
 pub(crate) mod moving_element;
 pub(crate) mod options;
 pub(crate) mod painter;
@@ -42,6 +43,7 @@ use crate::menus::{actions, header};
 use crate::page::panels::Panels;
 use crate::page::state::{Appearance, needs_ring_and_logs};
 use crate::ring;
+use crate::ring::invitation::Invitation;
 use crate::ring::partition_line::Partitioning;
 use crate::time::{lanes, transport};
 use crate::ui::{Part, Tab, Ui};
@@ -60,11 +62,14 @@ pub(crate) struct Page<'a> {
     /// The scene's servers, without their moving parts.
     pub(crate) servers: &'a Rc<[ServerView]>,
     pub(crate) picture: &'a Picture,
+    pub(crate) now_us: u64,
     pub(crate) seed: u64,
     /// Whether the first visit opened paused, and the reader has not done anything yet.
     pub(crate) awaits_play: bool,
     /// Whether the reader has changed the cluster.
     pub(crate) has_acted: bool,
+    /// What an embed invites the reader to do, if its layout has nothing else for them yet.
+    pub(crate) invitation: Invitation,
     pub(crate) appearance: Appearance,
     pub(crate) panels: &'a Panels,
     pub(crate) partitioning: Partitioning,
@@ -319,6 +324,7 @@ impl Page<'_> {
         html! {
             <div {class}>
                 { Part::new(ring::view, ring).html() }
+                { invitation::label(self).unwrap_or_default().html() }
                 { parts::partition_line(self).html() }
                 { Part::new(ring::upper_layers, upper_layers).html() }
                 { parts::clients(self).unwrap_or_default().html() }

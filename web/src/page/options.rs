@@ -36,6 +36,8 @@ pub(crate) struct Options {
     pub(crate) full_page: bool,
     /// Whether this is the full page and its address has no parameters.
     pub(crate) is_plain_address: bool,
+    /// Whether an embed's attributes leave its history to the playground, which then plays the opening.
+    pub(crate) plays_opening: bool,
     /// The step at which the user left the tour, or 1 if they have not started it.
     pub(crate) tour_step: usize,
     /// The version and the commit of the build.
@@ -114,6 +116,7 @@ impl Attributes<'_> {
             readonly: self.get("readonly").is_truthy(),
             full_page,
             is_plain_address: self.get("plainAddress").is_truthy(),
+            plays_opening: self.get("playsOpening").is_truthy(),
             version: self.text("version").unwrap_or_default().into(),
             tour_step: self.text("tour").and_then(|step| step.parse().ok()).unwrap_or(1),
             problems: problems.into(),

@@ -35,6 +35,8 @@ pub(crate) struct Appearance {
     /// The parts and layers in effect, derived from `requested`, `has_countdowns` and the open example.
     pub(crate) show: PartSet,
     pub(crate) layers: Layers,
+    /// Whether `layers` lacks the key only because the figure's menu has the legend.
+    pub(crate) has_key_in_menu: bool,
     /// What the author has left out of the log table.
     pub(crate) omissions: Omissions,
     /// The picture that the reader has chosen.
@@ -71,6 +73,7 @@ impl Appearance {
             has_countdowns: None,
             show: options.presentation.show.unwrap_or(PartSet::ARTICLE),
             layers: options.presentation.layers.unwrap_or(Layers::FREE_PLAY),
+            has_key_in_menu: false,
             omissions: Omissions::default(),
             chosen_picture: None,
             replacement: None,
@@ -164,7 +167,21 @@ impl Appearance {
         self.layers = self
             .has_countdowns
             .map_or(layers, |is_on| layers.with_countdowns(is_on));
+        if self.show != PartSet::ALL {
+            self.layers = self.layers.with(Layer::FaintLinks);
+        }
+        self.has_key_in_menu = self.is_plain_embed(scene) && layers.has(Layer::Key) && !layers.has(Layer::FigureKey);
+        if self.has_key_in_menu {
+            self.layers = self.layers.without("key").unwrap_or(self.layers);
+        }
         before != *self
+    }
+
+    /// Whether this is a figure that shows a free-running cluster's ring, and has a menu.
+    fn is_plain_embed(&self, scene: &Scene) -> bool {
+        let has_panel = self.show.has(PartSet::GUIDE) || self.show.has(PartSet::RULES);
+        let is_free = scene.example.is_none() && scene.trace.is_none();
+        is_free && !has_panel && self.show.has(PartSet::CONTROLS) && self.pictures().has(PartSet::RING)
     }
 
     /// The picture that the script asks for: the current caption's, or else the header's.

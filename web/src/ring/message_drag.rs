@@ -266,11 +266,11 @@ fn button_of(element: &Element) -> Option<Element> {
     element.closest(".picture [role=button]").ok()?
 }
 
-/// Whether messages take priority over an element. They do in the whole picture except on servers and clients, and
-/// not at all while the user is drawing a partition (`.draws`).
+/// Whether messages take priority over an element. They do in the whole picture except on servers, clients and
+/// the invitation, and not at all while the user is drawing a partition (`.draws`).
 fn yields_to_messages(element: &Element) -> bool {
     let is_in = |selector| matches!(element.closest(selector), Ok(Some(_)));
-    is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client")
+    is_in(".picture:not(.draws)") && !is_in(".shape, .vote-mark, .client, .invitation-label")
 }
 
 /// The element exactly under the pointer, which may differ from the target that a browser picks for a touch.

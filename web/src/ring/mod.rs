@@ -6,6 +6,7 @@
 pub(crate) mod canvas_renderer;
 mod canvas_style;
 pub(crate) mod clients;
+pub(crate) mod invitation;
 pub(crate) mod legend;
 pub(crate) mod links;
 pub(crate) mod message_drag;
