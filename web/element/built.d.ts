@@ -13,5 +13,11 @@ export const IMPORTS: Record<string, () => Promise<any>>;
 export const COLUMN_WIDTH: number;
 /** A style sheet with the sizes of figures and copied iframes; see `crates/playground-assets/src/sizes.rs`. */
 export const FIGURE_SIZES: string;
+/** An SVG element: its name, attributes, text and children. */
+export type Tree = [string, Record<string, string>, string, Tree[]];
+/** The default cluster before it starts, by language tag; see `crates/playground-assets/src/loading_picture.rs`. */
+export const LOADING_PICTURES: Record<string, { wide: Tree; narrow: Tree }>;
+/** A style sheet with the colors of that picture. */
+export const LOADING_PALETTE: string;
 /** The query parameters that configure a cluster; see `session/options.rs`. */
 export const CLUSTER_OPTIONS: string[];

@@ -30,7 +30,7 @@ import { pageAddress } from "./sharing/links.js";
 import { folder, loadScript } from "./loading/loader.js";
 import { onNotice } from "./notices.js";
 import { Opener } from "./opening/opener.js";
-import { readOptions } from "./api/options.js";
+import { isDefaultCluster, readOptions } from "./api/options.js";
 import { prepareToPrint } from "./sharing/print.js";
 import { loadProgram, loadTexts, panicMessage } from "./loading/program.js";
 import { Shadow, createBox } from "./host/shadow.js";
@@ -76,7 +76,7 @@ const freeMounts = [];
 
 export class Lifecycle {
   /**
-   * - `idle`: the element shows its fallback.
+   * - `idle`: the element shows its fallback and its placeholder.
    * - `loading`: the files are being fetched.
    * - `starting`: the program runs, but has not drawn its first frame.
    * - `opening`: the program has drawn a frame, but the requested example, trace or recording is not open yet.
@@ -135,7 +135,7 @@ export class Lifecycle {
   /** @param {Element} element */
   constructor(element) {
     this.element = element;
-    this.shadow = new Shadow(element);
+    this.shadow = new Shadow(element, () => this.#updatePlaceholder());
   }
 
   get isPage() {
@@ -158,6 +158,7 @@ export class Lifecycle {
     // An element that has been moved has new ancestors, whose theme it must follow.
     if (this.#pageListeners) this.#listenToPage();
     this.#clearFailure();
+    this.#updatePlaceholder();
 
     if (panicMessage) {
       this.onPanic(panicMessage);
@@ -191,10 +192,19 @@ export class Lifecycle {
     }
 
     onEarlyChange?.(this, name, value);
+    this.#updatePlaceholder();
     if (choosesHistory) {
       this.detachedState = undefined;
       if (this.element.isConnected) prepareToPrint(this);
     }
+  }
+
+  /** Shows what the attributes say about the embed, while it waits for the program. */
+  #updatePlaceholder() {
+    const { element } = this;
+    if (this.playground || this.isPage || !element.isConnected) return;
+    const { lang, languages, theme } = this.options();
+    this.shadow.showPlaceholder({ lang: lang ?? languages[0], theme, isDefaultCluster: isDefaultCluster(element) });
   }
 
   /** Starts the playground for a script that needs it, even off screen or after a failure. */
@@ -392,6 +402,7 @@ export class Lifecycle {
     this.#stage = "idle";
     this.ready = this.#newReadyPromise();
     this.shadow.showFallback();
+    this.#updatePlaceholder();
   }
 
   #clearFailure() {

@@ -6,7 +6,7 @@ import "../element/loading/unsupported.js";
 
 import loadingTexts from "texts:loading";
 
-import { HOST_RULES } from "../element/host/host-rules.js";
+import { hostRules } from "../element/host/host-rules.js";
 import { LoadError, loadScript } from "../element/loading/loader.js";
 import { closestLanguage, wordsOf } from "../element/words.js";
 
@@ -54,7 +54,7 @@ class RaftExperiment extends HTMLElement {
   constructor() {
     super();
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(HOST_RULES + SIZING_CSS);
+    sheet.replaceSync(hostRules(document) + SIZING_CSS);
     this.#root.adoptedStyleSheets = [sheet];
     this.#sizedBox.append(document.createElement("slot"));
     this.#root.appendChild(createDiv("width")).append(this.#sizedBox);

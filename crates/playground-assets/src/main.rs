@@ -1,9 +1,10 @@
 //! A build step that writes the page's generated data to a folder, from which `web/build.mjs` bundles it.
 //!
 //! The data consists of the examples and their source scenarios, the texts and constants that the JavaScript imports,
-//! the colors, the picture shown while the page loads, and the tutorial's pictures and inline icons (*signs*).
+//! the colors, the pictures shown while the program loads, and the tutorial's pictures and inline icons (*signs*).
 
 mod first_picture;
+mod loading_picture;
 mod pictures;
 mod signs;
 mod sizes;
@@ -64,6 +65,8 @@ fn constants() -> serde_json::Value {
         "CLUSTER_OPTIONS": OPTIONS,
         "COLUMN_WIDTH": poster::WIDTH,
         "FIGURE_SIZES": sizes::style_sheet(),
+        "LOADING_PICTURES": loading_picture::trees(),
+        "LOADING_PALETTE": loading_picture::palette(),
     })
 }
 

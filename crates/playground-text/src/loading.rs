@@ -1,8 +1,10 @@
-//! What the elements show if their other files cannot be loaded. Their entry scripts contain these texts in all languages.
+//! What the elements show while their other files load, or if that fails. Their entry scripts contain these texts in
+//! all languages.
 
 crate::texts! {
     loading;
 
+    loading = "Loading the cluster…", "正在加载集群……";
     not_loaded = "The playground could not be loaded.", "无法加载演练场。";
     experiment_not_loaded = "The experiment could not be loaded.", "实验加载失败。";
     unsupported = "This browser is too old for the Raft Playground, or has WebAssembly turned off. Update it, or open this page in another browser.",

@@ -3,10 +3,12 @@
 // The fallback is the element's own content. If it has an image of the figure, that image is the "poster", and decides
 // the element's height. `shadow.css` has a map of the boxes.
 //
-// The fallback is shown first. `prepare` adds the playground behind it, and `reveal` then shows the playground.
+// The fallback is shown first, in the frame of a placeholder unless it has a poster. `prepare` adds the playground
+// behind it, and `reveal` then shows the playground.
 
 import { COLUMN_WIDTH } from "../built.js";
 import { holdChangeUntilRelease } from "./held-change.js";
+import { createPlaceholder } from "./placeholder.js";
 import { sheetsOf } from "./sheets.js";
 
 // The playground's classes that `height.css` depends on. They are copied to `data-layout`, because `:has()` would
@@ -33,16 +35,23 @@ export class Shadow {
   #slot = document.createElement("slot");
   #outerBox = createBox("width");
   #sizedBox = createBox("sized-box");
+  /** @type {HTMLElement | undefined} */
+  #placeholder;
   #layoutObserver = new MutationObserver(() => this.#copyLayout());
 
-  /** @param {HTMLElement} element */
-  constructor(element) {
+  /**
+   * @param {HTMLElement} element
+   * @param {() => void} onChange Called when the element's children or the page's colors have changed.
+   */
+  constructor(element, onChange) {
     this.#root = element.attachShadow({ mode: "open" });
     holdChangeUntilRelease(this.#root);
     this.adoptStyles();
     this.#outerBox.append(this.#sizedBox);
     this.showFallback();
     this.#slot.addEventListener("slotchange", () => this.#reservePosterHeight());
+    this.#slot.addEventListener("slotchange", onChange);
+    this.watchColors(onChange);
     // An image's events don't bubble, so they have to be captured.
     for (const event of ["load", "error"]) {
       element.addEventListener(event, () => this.#reservePosterHeight(), { capture: true });
@@ -65,7 +74,9 @@ export class Shadow {
     const isLoading = poster?.complete === false;
     this.#sizedBox.classList.toggle("with-poster", isLoading || height > 0);
     // A figure that replaces an image has extra room on a phone. Any other poster has only its own height.
-    this.#sizedBox.classList.toggle("tight", Boolean(poster) && !this.#root.host.closest(".raft-figure"));
+    const replacesImage = Boolean(this.#root.host.closest(".raft-figure"));
+    this.#sizedBox.classList.toggle("tight", Boolean(poster) && !replacesImage);
+    this.#sizedBox.classList.toggle("from-image", Boolean(poster) || replacesImage);
     const heightInColumn = height * Math.min(1, COLUMN_WIDTH / width);
     this.#sizedBox.style.setProperty("--poster", `${heightInColumn || 0}px`);
   }
@@ -84,12 +95,12 @@ export class Shadow {
   }
 
   /**
-   * Calls `onChange` when the page's text color changes. No event reports that, so `shadow.css` gives the color a
-   * brief transition, and this listens for its end.
+   * Calls `onChange` when the page's text color or `--raft-background` changes. No event reports that, so `shadow.css`
+   * gives the colors a brief transition, and this listens for its end.
    * @param {() => void} onChange
-   * @param {AbortSignal} signal Stops the watching.
+   * @param {AbortSignal} [signal] Stops the watching.
    */
-  watchTextColor(onChange, signal) {
+  watchColors(onChange, signal) {
     const onTransitionEnd = (/** @type {Event} */ event) => {
       if (event.target === this.#outerBox) onChange();
     };
@@ -109,10 +120,21 @@ export class Shadow {
   }
 
   /**
+   * Shows that the playground is loading, until `reveal` is called.
+   * @param {import("./placeholder.js").Look} look
+   */
+  showPlaceholder(look) {
+    this.#placeholder?.remove();
+    this.#placeholder = createPlaceholder(look);
+    this.#sizedBox.prepend(this.#placeholder);
+  }
+
+  /**
    * Gives the playground its size. It stays hidden behind the fallback until `reveal` is called.
    * @param {HTMLElement} mount The box into which the playground is rendered.
    */
   prepare(mount) {
+    this.#reservePosterHeight();
     this.#sizedBox.append(mount);
     this.#layoutObserver.observe(mount, { childList: true });
     this.#copyLayout();
@@ -129,6 +151,7 @@ export class Shadow {
 
   reveal() {
     this.#sizedBox.classList.add("live");
+    this.#placeholder?.remove();
   }
 
   /**

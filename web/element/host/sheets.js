@@ -1,9 +1,10 @@
 // The two style sheets that all <raft-playground> elements in a document share. The first reserves each element's space
 // and is available at once. The second styles the playground itself, and is empty until its CSS has been downloaded.
 
-import { FIGURE_SIZES } from "../built.js";
+import { FIGURE_SIZES, LOADING_PALETTE } from "../built.js";
 import heightRules from "./height.css";
-import { HOST_RULES } from "./host-rules.js";
+import { hostRules } from "./host-rules.js";
+import placeholderRules from "./placeholder.css";
 import shadowRules from "./shadow.css";
 
 /**
@@ -29,7 +30,8 @@ export function sheetsOf(document) {
   let style = styles.get(document);
   if (!style) {
     style = { sheets: [new view.CSSStyleSheet(), new view.CSSStyleSheet()], rules: "" };
-    style.sheets[0].replaceSync(HOST_RULES + FIGURE_SIZES + heightRules + shadowRules);
+    const rules = [hostRules(document), FIGURE_SIZES, LOADING_PALETTE, heightRules, shadowRules, placeholderRules];
+    style.sheets[0].replaceSync(rules.join(""));
     styles.set(document, style);
     // Elements get no `disconnectedCallback` when their frame or window closes.
     if (view !== window) view.addEventListener("pagehide", () => removeElementsFrom(document));

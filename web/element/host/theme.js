@@ -59,7 +59,7 @@ export function followTheme(instance, signal) {
   };
 
   watchSurroundings(element, onChange, signal);
-  instance.shadow.watchTextColor(onChange, signal);
+  instance.shadow.watchColors(onChange, signal);
   matchMedia(PREFERS_DARK).addEventListener("change", onChange, { signal });
   sync();
 }
