@@ -545,3 +545,32 @@ test("two figures share a row equally, also after it has been narrow @firefox", 
     await expect.poll(widths).toEqual([width / 2 - 4, width / 2 - 4]);
   }
 });
+
+test("a figure that starts in a narrow column grows as its image would, and nothing scrolls @firefox", async ({
+  page,
+}) => {
+  const cases = [
+    { parent: "display: flex; flex-direction: column", widthInWideColumn: 900 },
+    { parent: "display: flex; flex-direction: column", image: "margin: 0 20px", widthInWideColumn: 860 },
+    { parent: "display: flex; flex-direction: column; align-items: start", widthInWideColumn: 680 },
+    { parent: "display: grid", image: "justify-self: stretch; min-width: 0", widthInWideColumn: 900 },
+    { image: "width: 100%", widthInWideColumn: 900 },
+    { image: "width: 700px", widthInWideColumn: 700 },
+    { widthInWideColumn: 680 },
+  ];
+  const images = cases.map(
+    ({ parent = "", image = "" }) => `<div style="${parent}"><img src="a.raft.svg" style="${image}"></div>`,
+  );
+  const body = `<main style="width: 600px">${images.join("")}</main><p id="end">The end</p>`;
+  await openArticle(page, body, { html: 'data-has-hydrated="false" style="overflow-anchor: none"' });
+  const end = page.locator("#end");
+  await end.scrollIntoViewIfNeeded();
+  const before = await topOf(end);
+  await page.evaluate(() => (document.documentElement.dataset.hasHydrated = "true"));
+  const widths = () => page.locator(".raft-figure").evaluateAll((all) => all.map((box) => box.offsetWidth));
+  await expect.poll(widths).toHaveLength(cases.length);
+  expect(await topOf(end)).toBeGreaterThan(before - 4);
+
+  await page.locator("main").evaluate(({ style }) => (style.width = "900px"));
+  await expect.poll(widths).toEqual(cases.map(({ widthInWideColumn }) => widthInWideColumn));
+});

@@ -2,6 +2,8 @@
 
 // An image that can be this many pixels tall has no limit.
 const UNLIMITED_HEIGHT = 10_000;
+// An image that can be this many pixels wide takes its width from its file.
+const UNLIMITED_WIDTH = 10_000;
 
 /**
  * @typedef {object} HeightLimit
@@ -77,7 +79,7 @@ export function placementStyles(image, naturalWidth) {
     display: isInline ? "inline-block" : "block",
     float,
     verticalAlign,
-    width: width === "auto" ? `${naturalWidth}px` : width,
+    width: width === "auto" ? probeWidth(image, naturalWidth) : width,
     flex: isInColumn ? "" : flex,
     minWidth,
     maxWidth,
@@ -85,4 +87,22 @@ export function placementStyles(image, naturalWidth) {
       ? `${marginTop} auto ${marginBottom}`
       : `${marginTop} ${marginRight} ${marginBottom} ${marginLeft}`,
   };
+}
+
+/**
+ * The `width` for a box that grows and shrinks as an image does. In a narrow column, an image that fills its parent, as
+ * in a flex column, looks just like one that `max-width` holds back. They differ once the image gets a wider shape.
+ * Its height stays the same meanwhile, so the page keeps its scroll position.
+ * @param {HTMLImageElement} image
+ * @param {number} naturalWidth
+ */
+function probeWidth(image, naturalWidth) {
+  const { offsetWidth, offsetHeight } = image;
+  const wide = { height: `${offsetHeight}px`, aspectRatio: "1000 / 1", maxWidth: "none", flex: "none" };
+  const stretch = image.animate([wide, wide], { fill: "both" });
+  const pixels = image.offsetWidth;
+  stretch.cancel();
+  if (pixels >= UNLIMITED_WIDTH) return `${naturalWidth}px`;
+  const isStated = pixels === Number(image.getAttribute("width"));
+  return pixels === offsetWidth && !isStated ? "100%" : `${pixels}px`;
 }
