@@ -65,7 +65,7 @@ test("a folder gets an image beside each script, and --check finds those that ar
   // Each image follows its script's own settings, and the broken scripts in ignored folders cause no error.
   assert.equal(runCli("render", "docs").status, 0);
   assert.match(read("docs/a.raft.svg"), /<title>After member add.*prefers-color-scheme/);
-  assert.deepEqual(sourceIn(read("docs/a.raft.svg")), { script, step: 2, lang: "en" });
+  assert.deepEqual(sourceIn(read("docs/a.raft.svg")), { script, step: 2, lang: "en", name: "a" });
   assert.match(read("docs/guide/b c.raft.svg"), /<title>Add a learner\. infra1 leads.*After member add/);
   assert.equal(sourceIn(read("docs/zh.raft.svg")).lang, "zh");
 
@@ -240,6 +240,42 @@ test("an image can stand in for its script, at its own step", () => {
 
   write("plain.svg", "<svg></svg>");
   for (const name of ["plain.svg", "a.png"]) assert.match(runCli("render", name).stderr, /carries no script/);
+});
+
+test("an image stores its script's name, wherever it goes and however it looks", () => {
+  const nameIn = (file) => sourceIn(read(file)).name;
+  const names = ["a.zh", "b c", "d--e", "预投票", "it's & more", "f.raft.old"];
+  for (const name of names) write(`docs/${name}.raft`, script);
+  runCli("render", "docs");
+  for (const name of names) assert.equal(nameIn(`docs/${name}.raft.svg`), name);
+
+  write("learner.raft", script);
+  render("--theme", "dark", "--lang", "zh", "-o", "out/night.raft.svg");
+  assert.equal(nameIn("out/night.raft.svg"), "learner");
+  assert.equal(sourceIn(optimize(render().stdout).data).name, "learner");
+
+  // macOS may report an accent as a separate character.
+  write("e\u0301lu.raft", script);
+  assert.equal(sourceIn(runCli("render", "e\u0301lu.raft").stdout).name, "\u00e9lu");
+
+  // A script from standard input is named after its image.
+  spawnSync(process.execPath, [CLI, "render", "-", "-o", "piped.raft.svg"], { cwd, input: script });
+  assert.equal(nameIn("piped.raft.svg"), "piped");
+});
+
+test("an image that was renamed together with its script is out of date", () => {
+  write("a.raft", script);
+  runCli("render", ".");
+  for (const extension of ["raft", "raft.svg"]) renameSync(join(cwd, `a.${extension}`), join(cwd, `b.${extension}`));
+  assert.match(runCli("render", ".", "--check").stderr, /^b\.raft\.svg is out of date/);
+  runCli("render", ".");
+  assert.equal(sourceIn(read("b.raft.svg")).name, "b");
+});
+
+test("an image with a name has the format that older releases read", () => {
+  write("learner.raft", script);
+  const json = /<metadata id="raft-playground">(.*)<\/metadata>/.exec(render().stdout)[1];
+  assert.deepEqual(JSON.parse(json), { version: 1, script, step: 2, lang: "en", name: "learner" });
 });
 
 test("an image that is a link stays one, and its target is drawn", { skip: process.platform === "win32" }, () => {

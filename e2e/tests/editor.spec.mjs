@@ -211,7 +211,7 @@ test("the figure follows the script, and one click saves the image that the comm
   expect(download.suggestedFilename()).toBe("one-write.raft.svg");
   const svg = readFileSync(await download.path(), "utf8");
   expect(sourceIn(svg).script).toContain("show: logs");
-  expect(imageOf(sourceIn(svg).script)).toBe(svg);
+  expect(imageOf(sourceIn(svg).script, "one-write")).toBe(svg);
 
   await page.reload();
   await expect(image).toHaveAttribute("alt", "The end.");

@@ -19,11 +19,13 @@ export function render(script) {
   });
 }
 
-/** The text of the image that `render` puts beside a script. */
-export function imageOf(script) {
-  return execFileSync(process.execPath, [join(pageFolder, "cli.mjs"), "render", "-", "--theme", "auto"], {
+/** The text of the image that `render` puts beside `NAME.raft`. Without a name, the image stores none. */
+export function imageOf(script, name) {
+  const source = name ? test.info().outputPath(`${name}.raft`) : "-";
+  if (name) writeFileSync(source, script);
+  return execFileSync(process.execPath, [join(pageFolder, "cli.mjs"), "render", source, "--theme", "auto"], {
     encoding: "utf8",
-    input: script,
+    input: name ? undefined : script,
   });
 }
 

@@ -1,12 +1,13 @@
 // Reads a `.raft` script and plans its image, by running the page's WebAssembly module (the "program") in Node.
 
 import { createReadStream, readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { Readable } from "node:stream";
 
 import { stampOf } from "../clips/reel.js";
 import { ScriptImage } from "../clips/image.js";
 import { NAMES } from "../element/built.js";
-import { sourceIn } from "../element/images/image-file.js";
+import { nameOfFile, sourceIn } from "../element/images/image-file.js";
 import { readScript } from "../element/opening/script-file.js";
 import { STDIO_PATH, formatOf } from "./command-line.js";
 import { packaged, unreadable } from "./files.js";
@@ -31,7 +32,9 @@ const languages = new Set();
 
 /**
  * `quiet` leaves out the warnings. `shownStep` is the step of the image from which the script was taken.
- * @typedef {import("./command-line.js").Flags & { quiet?: boolean, shownStep?: number | "strip" }} Options
+ * `storedName` goes into an SVG image, for the page's links and buttons.
+ * @typedef {import("./command-line.js").Flags
+ *   & { quiet?: boolean, shownStep?: number | "strip", storedName?: string }} Options
  */
 /** @typedef {{ name: string, width?: number, check?: boolean, warn: (text: string) => void }} Job */
 
@@ -54,11 +57,17 @@ export async function draw(file, output, flags) {
     if (reason instanceof TypeError && formatOf(file)) throw new Refusal(words("no_script", name));
     throw unreadable(name, reason, reason instanceof RangeError ? TOO_LARGE : FAILED);
   });
-  if (!/^\s*<(\?xml|svg|!)/.test(text)) return drawScript(text, name, output, flags);
+  const storedName = nameOfFile(basename(file)) ?? nameOfFile(basename(output ?? ""));
+  if (!/^\s*<(\?xml|svg|!)/.test(text)) return drawScript(text, name, output, { ...flags, storedName });
 
   const source = sourceIn(text);
   if (!source) throw new Refusal(words("no_script", name));
-  return drawScript(source.script, name, output, { ...flags, lang: flags.lang ?? source.lang, shownStep: source.step });
+  return drawScript(source.script, name, output, {
+    ...flags,
+    lang: flags.lang ?? source.lang,
+    shownStep: source.step,
+    storedName: source.name ?? storedName,
+  });
 }
 
 /** @type {(script: string, name: string, output: string | undefined, flags: Options) => Promise<Drawing>} */
@@ -88,7 +97,7 @@ async function drawScript(script, name, output, flags) {
     if (note) warn(note);
     if (failure) throw new Error(failure);
     const choice = hasChoice || shownStep === undefined ? flags : image.choiceOf(shownStep);
-    if (format !== "gif") return await stillDrawing(image.draw(choice), format, job);
+    if (format !== "gif") return await stillDrawing(image.draw(choice, flags.storedName), format, job);
     if (image.outline.show === "sequence") warn(words("clip_of_sequence"));
     return await clipDrawing(image.reel({ step: flags.step, width }), job);
   } catch (reason) {

@@ -101,8 +101,9 @@ export class ScriptImage {
   /**
    * Returns the SVG file's text, the `picture` without the script, the alt text and the step that it shows.
    * @param {Choice} choice
+   * @param {string} [name] The script's name, by which a page's links and buttons find the image.
    */
-  draw(choice = {}) {
+  draw(choice = {}, name) {
     const { stillsMax } = this.outline;
     const request = this.#resolveRequest(choice);
     const { step } = request;
@@ -119,7 +120,7 @@ export class ScriptImage {
     }
 
     const [svg, alternative] = drawn;
-    const source = { script: this.#script, step: this.#recordedStep(step), lang: this.#lang };
+    const source = { script: this.#script, step: this.#recordedStep(step), lang: this.#lang, name };
     return { svg: withSource(svg, source, this.#figure.narrowHeight()), picture: svg, alternative, step: source.step };
   }
 

@@ -5,7 +5,7 @@
 import "./loading/unsupported.js";
 
 import { RaftPlayground } from "./element.js";
-import { watchImages } from "./images/images.js";
+import { findImage, readImages, watchImages } from "./images/images.js";
 import { listenToInvokers } from "./api/invokers.js";
 import { listenToPrinting } from "./sharing/print.js";
 import { defineProperties } from "./api/properties.js";
@@ -17,7 +17,7 @@ if (!first) {
   globalThis.customElements?.define("raft-playground", RaftPlayground);
   listenToPrinting();
   watchImages();
-  listenToInvokers((target) => (target instanceof RaftPlayground ? target : undefined));
+  listenToInvokers((target) => (target instanceof RaftPlayground ? target : undefined), { findImage, readImages });
 } else if (first.version !== version) {
   const other = first.version ? `version ${first.version}` : "another version";
   console.warn(

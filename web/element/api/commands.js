@@ -66,8 +66,7 @@ const chains = new WeakMap();
  * @param {string} commandLine For example, `--reset --until=S1 leads --crash=1`.
  */
 export async function runCommands(instance, commandLine) {
-  // A value can contain spaces, so split only before the next `--name`.
-  const commands = commandLine.trim().split(/\s*(?=--[a-z])/);
+  const commands = splitCommands(commandLine);
   const signal = startChain(instance);
   // Clear the previous chain's failure.
   instance.playground?.report("", "");
@@ -84,7 +83,9 @@ export async function runCommands(instance, commandLine) {
 
     let result;
     try {
-      const { name, value } = parseCommand(command);
+      const parsed = parseCommand(command);
+      if (!parsed) throw new TypeError(`"${command}" is not a command.`);
+      const { name, value } = parsed;
       if (!isHidden && opensPassage(commands.slice(nth))) {
         // Nothing is awaited, so the program gets the goal before it has drawn the instructions' result.
         ask(instance, "do-and-play", value);
@@ -120,6 +121,18 @@ export function abortCommands(instance) {
 }
 
 /**
+ * Whether a text begins with one of our commands. A page's other buttons and links can look much like ours.
+ * @param {string} text
+ */
+export const beginsWithCommand = (text) => Boolean(parseCommand(splitCommands(text)[0]));
+
+/**
+ * A value can contain spaces, so this splits only before the next `--name`.
+ * @param {string} commandLine
+ */
+const splitCommands = (commandLine) => commandLine.trim().split(/\s*(?=--[a-z])/);
+
+/**
  * Whether commands begin with instructions that lead straight to an `--until`, which then shows them one by one.
  * @param {string[]} commands
  */
@@ -129,15 +142,14 @@ function opensPassage(commands) {
 }
 
 /**
- * Splits a command into its name and value. Throws if the name is unknown, or the value is missing or unexpected.
+ * A command's name and value, or undefined if the name is unknown, or the value is missing or unexpected.
  * @param {string} command For example, `--heal` or `--crash=2`.
  */
 function parseCommand(command) {
   const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
   const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((commands) => Object.hasOwn(commands, name));
   const needsValue = table?.[name].length === 2;
-  if (!table || needsValue !== Boolean(value)) throw new TypeError(`"${command}" is not a command.`);
-  return { name, value };
+  return table && needsValue === Boolean(value) ? { name, value } : undefined;
 }
 
 /**

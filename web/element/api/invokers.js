@@ -1,52 +1,147 @@
 // Handles the page's buttons and links that name a playground and a command, such as `<button commandfor="one"
-// command="--heal">` and `<a href="#one--heal">`.
+// command="--heal">` and `<a href="#one--heal">`. The name is a playground's ID, or any name of a live image.
 
+import { beginsWithCommand } from "./commands.js";
 import { percentDecode } from "../opening/link-parser.js";
 
-const INVOKERS = "button[commandfor], a[href]";
+const INVOKERS = "button[command], a[href]";
+// Generators derive a heading's ID from its text, so it can easily equal a figure's name.
+const HEADINGS = "h1, h2, h3, h4, h5, h6";
+// A page's own widgets may have these commands too.
+const COMMON_COMMAND = /^--(play|pause|step|reset)$/;
+
+/** @typedef {{ element: Element, run(words: string): Promise<unknown> }} Target `run` also scrolls to the element. */
+/** @typedef {(element: Element) => { command(words: string): Promise<unknown> } | undefined} PlaygroundOf */
+/** @typedef {Pick<typeof import("../images/images.js"), "findImage" | "readImages">} Images */
+
+/**
+ * What a button or a link may be asking for.
+ * @typedef {object} Request
+ * @property {string} name
+ * @property {string} words
+ * @property {Element | null} rival The element to which the browser would take the click.
+ */
 
 /**
  * Handles clicks on all such buttons and links.
- * @param {(target: Element) => { command(words: string): Promise<unknown> } | undefined} playgroundOf
+ * @param {PlaygroundOf} playgroundOf
+ * @param {Images} [images] Only the script that knows the images can tell that a button has no target.
  */
-export function listenToInvokers(playgroundOf) {
+export function listenToInvokers(playgroundOf, images) {
+  if (!globalThis.document) return;
+
+  /**
+   * Runs the invoker's commands if their target is known, and returns whether it is.
+   * @param {Element} invoker
+   */
+  function tryRun(invoker) {
+    for (const { name, words, rival } of requestsOf(invoker)) {
+      const target = name && (findPlayground(invoker, name, playgroundOf) ?? images?.findImage(name.normalize()));
+      // A mistyped command goes to its playground too, unless the click has another meaning.
+      if (!target || (rival && rival !== target.element && !beginsWithCommand(words))) continue;
+      // The playground shows the error itself.
+      target.run(words).catch(() => {});
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * The target may be an image whose name is only in its file, which has not been read yet.
+   * @param {Element} invoker
+   */
+  async function runLater(invoker) {
+    const request = requestsOf(invoker).find(({ words }) => beginsWithCommand(words));
+    if (!images || !request) return;
+    await images.readImages();
+    if (!tryRun(invoker) && invoker instanceof HTMLButtonElement) warnOfMissingTarget(request);
+  }
+
   /** @param {MouseEvent} event */
   function onClick(event) {
     const invoker = event.composedPath().find((node) => node instanceof Element && node.matches(INVOKERS));
     if (!(invoker instanceof Element)) return;
-    const isLink = invoker instanceof HTMLAnchorElement;
-    const [id, words] = isLink ? idAndCommandOfLink(invoker) : idAndCommandOfButton(invoker);
-    if (!id || !words) return;
-
-    const root = /** @type {Document | ShadowRoot} */ (invoker.getRootNode());
-    const target = root.getElementById(id) ?? document.getElementById(id);
-    const playground = target && playgroundOf(target);
-    if (!playground) return;
-
-    event.preventDefault();
-    // Some routers ignore `defaultPrevented`.
-    if (isLink) event.stopImmediatePropagation();
-    target.scrollIntoView({ block: "nearest" });
-    // The playground shows the error itself.
-    playground.command(words).catch(() => {});
+    if (tryRun(invoker)) {
+      event.preventDefault();
+      // Some routers ignore `defaultPrevented`.
+      if (invoker instanceof HTMLAnchorElement) event.stopImmediatePropagation();
+    } else {
+      runLater(invoker);
+    }
   }
 
   // Older browsers lack the `command` event. The capture phase runs before client-side routers, which intercept all
   // links.
-  globalThis.addEventListener?.("click", onClick, { capture: true });
+  addEventListener("click", onClick, { capture: true });
+
+  const link = linkFollowedEarlier();
+  if (link && !tryRun(link)) runLater(link);
 }
 
-/** @param {Element} button */
-function idAndCommandOfButton(button) {
-  return [button.getAttribute("commandfor"), button.getAttribute("command")];
+/** A link that the reader has clicked before this script arrived has left its fragment in the URL. */
+function linkFollowedEarlier() {
+  if (!location.hash) return undefined;
+  const [arrival] = performance.getEntriesByType("navigation");
+  if (!arrival || arrival.name === location.href) return undefined;
+  return [...document.links].find(({ href }) => href === location.href);
 }
 
-/** @param {HTMLAnchorElement} link */
-function idAndCommandOfLink({ hash, host, pathname }) {
-  const isHere = host === location.host && pathname === location.pathname;
-  const text = percentDecode(hash);
-  if (!isHere || !text) return [];
-  // The ID itself can contain `--`, so take the longest ID that exists: for `#a--b--heal`, prefer `a--b` to `a`.
-  const splits = [...text.matchAll(/--/g)].map(({ index }) => [text.slice(1, index), text.slice(index)]);
-  return splits.filter(([id]) => document.getElementById(id)).pop() ?? [];
+/** @type {(invoker: Element, id: string, playgroundOf: PlaygroundOf) => Target | undefined} */
+function findPlayground(invoker, id, playgroundOf) {
+  for (const element of elementsWithId(invoker, id)) {
+    const playground = playgroundOf(element);
+    if (!playground) continue;
+    const run = (/** @type {string} */ words) => {
+      element.scrollIntoView({ block: "nearest" });
+      return playground.command(words);
+    };
+    return { element, run };
+  }
+  return undefined;
+}
+
+/**
+ * Searches the invoker's shadow root, if it is in one, and then the document.
+ * @type {(invoker: Element, id: string) => Element[]}
+ */
+function elementsWithId(invoker, id) {
+  const roots = new Set([/** @type {ParentNode} */ (invoker.getRootNode()), document]);
+  return [...roots].flatMap((root) => [...root.querySelectorAll(`[id="${CSS.escape(id)}"]`)]);
+}
+
+/** @type {(invoker: Element) => Request[]} */
+function requestsOf(invoker) {
+  const requests = invoker instanceof HTMLAnchorElement ? requestsOfLink(invoker) : [requestOfButton(invoker)];
+  return requests.filter(({ words }) => words);
+}
+
+/** @type {(button: Element) => Request} */
+function requestOfButton(button) {
+  const name = button.getAttribute("commandfor") ?? "";
+  // A script can give a button a target that has no ID.
+  const candidates = name ? elementsWithId(button, name) : [Reflect.get(button, "commandForElement")];
+  const rival = candidates.find((element) => element && !element.matches(HEADINGS)) ?? null;
+  return { name, words: button.getAttribute("command") ?? "", rival };
+}
+
+/** @type {(link: HTMLAnchorElement) => Request[]} */
+function requestsOfLink({ hash, host, pathname }) {
+  if (host !== location.host || pathname !== location.pathname) return [];
+  const text = percentDecode(hash.slice(1));
+  // The heading "Terms & votes" may have the ID `terms--votes`.
+  const rival = document.getElementById(text);
+  // The name itself can contain `--`, so the longest comes first: for `#a--b--heal`, prefer `a--b` to `a`.
+  return [...text.matchAll(/(?=--)/g)]
+    .map(({ index }) => ({ name: text.slice(0, index), words: text.slice(index), rival }))
+    .reverse();
+}
+
+/** @param {Request} request A button's. */
+function warnOfMissingTarget({ name, words, rival }) {
+  // `frame.js` handles the buttons of iframes.
+  if (rival instanceof HTMLIFrameElement || (rival && COMMON_COMMAND.test(words))) return;
+  console.warn(
+    `<raft-playground> found no target for <button commandfor="${name}" command="${words}">. ` +
+      "Set commandfor to the ID of a playground or a live image, or to the name of an image's script without .raft.",
+  );
 }

@@ -7,6 +7,7 @@
  * @property {string} script
  * @property {number | "strip"} step What the image shows.
  * @property {string} lang
+ * @property {string} [name] What links and buttons call the image; see `nameOfFile`. Older images don't have it.
  */
 
 /**
@@ -50,12 +51,18 @@ export function sourceIn(svg) {
     (_, name) => ENTITIES[name],
   );
   try {
-    const { version, script, step, lang } = JSON.parse(json ?? "");
-    return version === VERSION && typeof script === "string" ? { script, step, lang } : undefined;
+    const { version, script, step, lang, name } = JSON.parse(json ?? "");
+    return version === VERSION && typeof script === "string" ? { script, step, lang, name } : undefined;
   } catch {
     return undefined;
   }
 }
+
+/**
+ * The name of a script or its image: `a` for `a.raft`, `a.raft.svg` and `a.raft.D3jb.svg`. Other files have none.
+ * @param {string} fileName Without its folder. macOS may have stored its accents as separate characters.
+ */
+export const nameOfFile = (fileName) => /^(.+)\.raft/i.exec(fileName)?.[1].normalize();
 
 /**
  * Reads an image's size from its file. In WebKit, an SVG image's `naturalWidth` is the width at which it is displayed.

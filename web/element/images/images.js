@@ -3,11 +3,12 @@
 //
 // A MutationObserver finds the images whose URL could be a figure's. Their files are read at once, so that the page's
 // height is settled before the reader scrolls. An IntersectionObserver retries a failure when the reader comes near.
+//
+// A link or a button finds a figure by one of its image's names, and can give it a command before it is live.
 
 import { waitForHydration } from "./hydration.js";
-import { sizeIn, sourceIn } from "./image-file.js";
-import { percentDecode } from "../opening/link-parser.js";
 import { LiveImage, waitUntilLoaded, waitUntilShown } from "./live-image.js";
+import { fileNameIn } from "./linked-file.js";
 import { panicMessage, programStopped } from "../loading/program.js";
 import { watchReadingPosition } from "./reading-position.js";
 
@@ -35,6 +36,48 @@ export function watchImages() {
   const changes = new MutationObserver((records) => followChanges(records, nearbyObserver));
   changes.observe(document, { childList: true, subtree: true, attributeFilter: ["src"] });
   for (const image of [...document.images]) watchImage(image, nearbyObserver);
+}
+
+/**
+ * The image that is known by this name so far.
+ * @param {string} name
+ * @returns {import("../api/invokers.js").Target | undefined}
+ */
+export function findImage(name) {
+  const figure = figureNamed(name);
+  return figure && { element: figure.image, run: (words) => runInFigure(name, words) };
+}
+
+/** Learns the names that are stored in the page's images, even in lazy ones. It also retries those that have failed. */
+export async function readImages() {
+  for (const image of [...document.images].filter(mayBeFigure)) replaceWithFigure(image);
+  await Promise.allSettled([...figures].map(({ file }) => file.read()));
+}
+
+/**
+ * Of several figures with one name, this prefers those that are shown, then the best match, and then the first.
+ * @param {string} name
+ */
+function figureNamed(name) {
+  const named = [...document.images].flatMap((image) =>
+    [...figures].filter((figure) => figure.image === image && figure.names.includes(name)),
+  );
+  return named.sort(
+    (a, b) => Number(b.isShown) - Number(a.isShown) || a.names.indexOf(name) - b.names.indexOf(name),
+  )[0];
+}
+
+/** @type {(name: string, words: string) => Promise<void>} */
+async function runInFigure(name, words) {
+  // The copy for the other theme may have this name only in its file.
+  if (!figureNamed(name)?.isShown) await readImages();
+  // If the page redraws the image while its figure starts, the next figure gets the command.
+  for (let figure; (figure = figureNamed(name));) {
+    const element = await figure.summon();
+    if (!element) continue;
+    await element.command(words);
+    return;
+  }
 }
 
 /** @param {IntersectionObserverEntry[]} entries */
@@ -70,10 +113,15 @@ function followChanges(records, nearbyObserver) {
 /** @type {(image: HTMLImageElement, nearbyObserver: IntersectionObserver) => void} */
 function watchImage(image, nearbyObserver) {
   nearbyObserver.unobserve(image);
-  const isPoster = image.closest("raft-playground, .raft-figure");
-  if (!image.isConnected || isPoster || !FIGURE_ADDRESS.test(image.src)) return;
+  if (!mayBeFigure(image)) return;
   nearbyObserver.observe(image);
   replaceWithFigure(image);
+}
+
+/** @param {HTMLImageElement} image */
+function mayBeFigure(image) {
+  const isPoster = image.closest("raft-playground, .raft-figure");
+  return image.isConnected && !isPoster && FIGURE_ADDRESS.test(image.src);
 }
 
 /**
@@ -100,8 +148,7 @@ async function replaceWithFigure(image) {
   try {
     // A lazy image that states its size need not load first.
     if (!image.matches("[loading=lazy][width][height]")) await waitUntilLoaded(image);
-    const svg = await fetchText(image.src);
-    const source = sourceIn(svg);
+    const { source, size } = await figure.file.read();
     if (!source) {
       // Most inlined images are not meant to be figures. A figure that has been removed gets no warning.
       if (image.src.startsWith("data:")) removeFigure(figure);
@@ -111,7 +158,7 @@ async function replaceWithFigure(image) {
     await waitForHydration(holder);
     await waitUntilShown(image);
     checkReplaceable(image, holder);
-    await figure.start(source, sizeIn(svg));
+    await figure.start(source, size);
   } catch (reason) {
     const warning = `<raft-playground> cannot bring ${image.src.slice(0, 200)} to life. ${reason}`;
     // `followChanges` may have removed the figure during any of these waits.
@@ -152,32 +199,6 @@ const holderOf = (image) => linkToItself(image) ?? image.closest("label") ?? ima
  * @param {HTMLImageElement} image
  */
 function linkToItself(image) {
-  const fileName = (/** @type {string} */ address) => address.split(/[?#]/)[0].split("/").pop();
   const link = image.closest("a");
-  return link && fileName(link.href) === fileName(image.src) ? link : undefined;
-}
-
-/** @param {string} address */
-async function fetchText(address) {
-  // A Content Security Policy rarely allows fetching a `data:` URL, so decode it here.
-  const [, mediaType, data] = /^data:([^,]*),(.*)/s.exec(address) ?? [];
-  if (mediaType) return decodeDataUrl(mediaType, data);
-
-  const response = await fetch(address).catch((reason) => {
-    throw new Error(`Its file cannot be read (${reason}). A file on another site needs CORS.`);
-  });
-  if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
-  return response.text();
-}
-
-/**
- * The text in the URL `data:<mediaType>,<data>`.
- * @param {string} mediaType
- * @param {string} data
- */
-function decodeDataUrl(mediaType, data) {
-  const content = percentDecode(data);
-  if (!mediaType.endsWith(";base64")) return content;
-  const bytes = Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0));
-  return new TextDecoder().decode(bytes);
+  return link && fileNameIn(link.href) === fileNameIn(image.src) ? link : undefined;
 }

@@ -10,6 +10,7 @@
 import loadingTexts from "texts:loading";
 
 import { heightLimitOf, placementStyles, withLoneCopy } from "./image-room.js";
+import { LinkedFile } from "./linked-file.js";
 import rules from "./live-image.css";
 import { keepingPosition } from "./reading-position.js";
 import { wordsOf } from "../words.js";
@@ -25,7 +26,6 @@ const NARROW_EXTRA = 120;
 let sheet;
 
 export class LiveImage {
-  #originalSrc;
   #box = Object.assign(document.createElement("span"), { className: "raft-figure" });
   #element = /** @type {import("../element.js").RaftPlayground} */ (document.createElement("raft-playground"));
   #copy = Object.assign(new Image(), { alt: "" });
@@ -42,6 +42,15 @@ export class LiveImage {
   #isStrip = false;
   #isPlaced = false;
   #isRemoved = false;
+  /** Reports the stages `placed`, `live` and `removed`. */
+  #stages = new EventTarget();
+  #placedOrRemoved = firstEvent(this.#stages, ["placed", "removed"]);
+  #liveOrRemoved = firstEvent(this.#stages, ["live", "removed"]);
+  /**
+   * The button that offers a strip's steps.
+   * @type {HTMLButtonElement | undefined}
+   */
+  #stepsButton;
   /** The pending animation frame for `#refit`, or 0. */
   #fitRequest = 0;
   // `#refit` waits for the next frame, because resizing a box inside its own observer is reported as an error.
@@ -55,13 +64,23 @@ export class LiveImage {
   constructor(image, holder) {
     this.image = image;
     this.holder = holder;
-    this.#originalSrc = image.src;
+    this.file = new LinkedFile(image.src);
   }
 
   /** Whether the page has removed, moved or changed the image. */
   get isOutdated() {
     const isApart = this.#isPlaced && this.holder.previousElementSibling !== this.#box;
-    return isApart || !this.image.isConnected || this.image.src !== this.#originalSrc;
+    return isApart || !this.image.isConnected || this.image.src !== this.file.address;
+  }
+
+  /** What a link or a button can call this figure, beginning with the best match. */
+  get names() {
+    return [this.image.id, this.file.nameInAddress, this.file.storedName];
+  }
+
+  /** A lazy image that has not loaded counts as shown, although it has no size yet. */
+  get isShown() {
+    return this.image.getClientRects().length > 0;
   }
 
   get #isNarrow() {
@@ -89,13 +108,33 @@ export class LiveImage {
     if (this.#isRemoved) return;
 
     keepingPosition(this.image, () => this.#place(clone));
+    this.#stages.dispatchEvent(new Event("placed"));
     await this.#waitUntilOpen();
     if (this.#isStrip && this.#fitsStrip) this.#offerSteps();
     else if (this.#isStrip) this.#copy.remove();
+    this.#stages.dispatchEvent(new Event("live"));
+  }
+
+  /** Scrolls to the figure and starts it. Resolves to its element, or to undefined if the figure is removed first. */
+  async summon() {
+    // This also makes a lazy image load.
+    if (!this.#isPlaced) this.image.scrollIntoView({ block: "nearest" });
+    await this.#placedOrRemoved;
+    if (this.#isRemoved) return undefined;
+
+    this.#box.scrollIntoView({ block: "nearest" });
+    // Asking for `ready` starts the element even if the reader scrolls away. `start` reports a failure.
+    this.#element.ready.catch(() => {});
+    await this.#liveOrRemoved;
+    if (this.#isRemoved) return undefined;
+
+    this.#showSteps();
+    return this.#element;
   }
 
   remove() {
     this.#isRemoved = true;
+    this.#stages.dispatchEvent(new Event("removed"));
     this.#resizeObserver.disconnect();
     removeEventListener("resize", this.#requestFit);
     const restoreImage = () => {
@@ -247,19 +286,25 @@ export class LiveImage {
   #offerSteps() {
     const textContent = wordsOf(this.#element.snapshot().lang, loadingTexts)("step_through");
     const button = Object.assign(document.createElement("button"), { type: "button", textContent });
-    const showSteps = (/** @type {MouseEvent} */ { detail: clicks }) => {
+    const onClick = (/** @type {MouseEvent} */ { detail: clicks }) => {
       const hadFocus = document.activeElement === button;
-      button.remove();
-      this.#copy.remove();
-      // The click may have been far down the strip.
-      this.#fit().scrollIntoView({ block: "nearest", behavior: "instant" });
+      this.#showSteps();
       const playground = this.#element.shadowRoot?.querySelector(".playground");
       if (!hadFocus || !(playground instanceof HTMLElement)) return;
       playground.parentElement?.toggleAttribute("data-clicked", clicks > 0);
       playground.focus({ preventScroll: true });
     };
-    this.#box.append(button);
-    this.#box.addEventListener("click", showSteps, { once: true });
+    this.#stepsButton = this.#box.appendChild(button);
+    this.#box.addEventListener("click", onClick, { once: true });
+  }
+
+  /** Replaces the strip with the live figure, if that is still on offer. */
+  #showSteps() {
+    if (!this.#stepsButton?.isConnected) return;
+    this.#stepsButton.remove();
+    this.#copy.remove();
+    // The reader may have been far down the strip.
+    this.#fit().scrollIntoView({ block: "nearest", behavior: "instant" });
   }
 }
 

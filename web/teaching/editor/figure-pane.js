@@ -11,6 +11,7 @@ import { ScriptImage } from "../../clips/image.js";
 import { markdown } from "../../clips/markdown.js";
 import { Preview } from "../../clips/preview.js";
 import { kilobytes, secondsAndFrames } from "../../clips/reel.js";
+import { nameOfFile } from "../../element/images/image-file.js";
 import { download } from "../../element/sharing/download.js";
 import { imageOf } from "../../element/sharing/raster.js";
 import { fileTag, wordsOf } from "../../element/words.js";
@@ -79,7 +80,7 @@ export class FigurePane {
     try {
       image.takeDraft(this.#page.playground);
       this.#updateTools(image, lang);
-      const { svg, alternative } = image.draw();
+      const { svg, alternative } = image.draw({}, nameOfFile(file.name));
       file.svg = svg;
       this.#allowSaving(canSave);
 
