@@ -48,6 +48,10 @@ export const INSTALLATION = "Install the npm package";
 const [script, commands, markdown] = snippetsOf(LEADING_RECIPE, 3);
 export { markdown, script };
 
+export const COMMANDS_RECIPE = "Add command buttons and links";
+/** A Markdown link that crashes the leader in the main recipe's figure. */
+export const [, commandLink] = snippetsOf(COMMANDS_RECIPE, 2);
+
 /** The main recipe's commands, with the folders that the manual's table lists for a site generator such as Hugo. */
 export function commandsFor(generator) {
   // A row looks like: | [Generator](link) | `sources` | `target` |

@@ -3,6 +3,9 @@
 // - `name`: the site's folder.
 // - `heading`: the section of the manual that has the generator's recipe.
 // - `page`: the file into which the test inserts the figure.
+// - `figures`: the folder for the figure's script, if that cannot be beside the page. The recipe then has a second
+//   snippet, with the Markdown for the image.
+// - `mdxPage`: the file that gets the manual's snippet for MDX, at the URL `element/`.
 // - `settings`: configuration files. The last gets the recipe's snippet; the first gets the site's origin, if needed.
 // - `build`, `output`: the build command, and the folder that it writes.
 // - `storage`: the `localStorage` items that select the site's dark theme.
@@ -76,5 +79,16 @@ export const GENERATORS = [
     build: "npx --no-install rspress build",
     output: "doc_build",
     storage: { "rspress-theme-appearance": "dark" },
+  },
+  {
+    name: "nextra",
+    heading: "Next.js and Nextra",
+    page: "content/guide/learner.md",
+    figures: "public/figures",
+    mdxPage: "content/element.mdx",
+    settings: ["app/layout.jsx"],
+    build: "NEXT_TELEMETRY_DISABLED=1 npx --no-install next build",
+    output: "out",
+    storage: { theme: "dark" },
   },
 ];

@@ -3,7 +3,7 @@
 //
 // Each folder of generators/ is a minimal site with a dark theme. The test fills in its placeholders:
 //
-// - THE_IMAGE: the manual's markup for the figure.
+// - THE_IMAGE: the manual's markup for the figure, and its link that sends a command.
 // - THE_SNIPPET: the manual's configuration for this generator.
 // - THE_ORIGIN: the test server's origin.
 
@@ -13,7 +13,7 @@ import { basename, dirname, join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { commandsFor, markdown, script, snippetsOf } from "../support/manual.mjs";
+import { commandLink, commandsFor, markdown, script, snippetsOf } from "../support/manual.mjs";
 import { holdRequests } from "../support/network.mjs";
 import { GENERATORS } from "./generators.mjs";
 import { isChosen, Project } from "./project.mjs";
@@ -33,7 +33,10 @@ function fillPlaceholder(project, name, placeholder, text) {
   );
 }
 
-/** Browses a built site from its `home` URL. `storage` has the `localStorage` items that select its dark theme. */
+/**
+ * Browses a built site from its `home` URL, and returns the URL of the figure's page. `storage` has the `localStorage`
+ * items that select its dark theme.
+ */
 async function checkSite(project, home, device, storage = {}) {
   const page = await project.newPage(device);
   await page.addInitScript((items) => Object.assign(localStorage, items), storage);
@@ -46,8 +49,35 @@ async function checkSite(project, home, device, storage = {}) {
   await checkFigureTakesClicks(page, figure);
   await checkFigureSurvivesNavigation(page, { link, figure, caption });
   assert.deepEqual(page.problems, []);
-  await checkFirstVisits(project, page.url(), device);
+  const address = page.url();
+  await checkFirstVisits(project, address, device);
   await page.close();
+  return address;
+}
+
+/** Clicks the command link as soon as it is there, which may be before the page is hydrated or our script has run. */
+async function checkCommandLink(project, address, device) {
+  const page = await project.newPage(device);
+  await page.goto(address, { waitUntil: "commit" });
+  await page.getByRole("link", { name: "Crash the leader" }).click();
+  await page.locator("raft-playground .live").waitFor();
+  await page.waitForFunction(() => document.querySelector("raft-playground").snapshot().servers[0].role === "crashed");
+  assert.deepEqual(page.problems, []);
+  await page.context().close();
+}
+
+/** Opens the page with the manual's two elements for MDX. React reports a failed hydration as an error. */
+async function checkMdx(project, address) {
+  const page = await project.newPage(LAPTOP);
+  await page.goto(address);
+  await page.locator("raft-playground .caption > .now", { hasText: "infra4 has the log" }).waitFor();
+  await page.getByAltText("infra4 joins as a learner").waitFor({ state: "hidden" });
+  await page.getByRole("link", { name: "Write x=8" }).click();
+  await page.locator("#copies").evaluate(async (element) => {
+    while (!(await element.holds("everybody has x=8"))) await new Promise(requestAnimationFrame);
+  });
+  assert.deepEqual(page.problems, []);
+  await page.context().close();
 }
 
 /** Opens the figure's page with an empty cache, several times, because our downloads race with the framework's. */
@@ -116,18 +146,24 @@ async function checkFigureSurvivesNavigation(page, { link, figure, caption }) {
 }
 
 const chosenGenerators = GENERATORS.filter(({ name }) => isChosen(name));
-for (const { name, heading, page, settings, build, output, storage } of chosenGenerators) {
+for (const { name, heading, page, figures, mdxPage, settings, build, output, storage } of chosenGenerators) {
   test(`the recipe works in ${heading}`, async (context) => {
     const project = new Project(context, skeletonFolder(name));
     const origin = await project.serve("served");
-    project.write(join(dirname(page), "learner.raft"), script);
-    fillPlaceholder(project, page, "THE_IMAGE", markdown);
-    fillPlaceholder(project, settings.at(-1), "THE_SNIPPET", snippetsOf(heading, 1)[0]);
+    const [snippet, image = markdown] = snippetsOf(heading, figures ? 2 : 1);
+    project.write(join(figures ?? dirname(page), "learner.raft"), script);
+    fillPlaceholder(project, page, "THE_IMAGE", `${image}\n${commandLink}`);
+    if (mdxPage) project.write(mdxPage, snippetsOf("MDX", 1)[0]);
+    fillPlaceholder(project, settings.at(-1), "THE_SNIPPET", snippet);
     fillPlaceholder(project, settings[0], "THE_ORIGIN", origin);
     project.shell(commandsFor(heading));
     project.shell(build);
     cpSync(project.path(output), project.path("served/project"), { recursive: true });
-    for (const device of [LAPTOP, PHONE]) await checkSite(project, `${origin}/project/`, device, storage);
+    for (const device of [LAPTOP, PHONE]) {
+      const article = await checkSite(project, `${origin}/project/`, device, storage);
+      await checkCommandLink(project, article, device);
+    }
+    if (mdxPage) await checkMdx(project, `${origin}/project/element/`);
   });
 }
 

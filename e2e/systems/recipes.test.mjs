@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { INSTALLATION, LEADING_RECIPE, snippets, snippetsOf } from "../support/manual.mjs";
+import { COMMANDS_RECIPE, INSTALLATION, LEADING_RECIPE, snippets, snippetsOf } from "../support/manual.mjs";
 import { holdRequests } from "../support/network.mjs";
 import { GENERATORS } from "./generators.mjs";
 import { isChosen, Project } from "./project.mjs";
@@ -42,7 +42,8 @@ const RECIPES = {
     assert.deepEqual(await page.locator("#below").boundingBox(), before);
   },
 
-  "Add command buttons and links": async ([html], { open }) => {
+  // `generators.test.mjs` runs the second snippet, which is Markdown.
+  [COMMANDS_RECIPE]: async ([html], { open }) => {
     const page = await open(SCRIPT_TAG + html);
     await page.getByRole("button", { name: "Crash the leader" }).click();
     await waitUntil(page, "somebody is down");
@@ -95,11 +96,12 @@ const RECIPES = {
 };
 
 /** Every other heading has one snippet. */
-const SNIPPET_COUNTS = { "Use an iframe": 2 };
+const SNIPPET_COUNTS = { "Use an iframe": 2, [COMMANDS_RECIPE]: 2 };
 
 if (isChosen("recipes")) {
   test("a test runs every snippet", () => {
-    const elsewhere = [LEADING_RECIPE, INSTALLATION, ...GENERATORS.map(({ heading }) => heading), "rustdoc", "docs.rs"];
+    const generators = [...GENERATORS.map(({ heading }) => heading), "MDX", "rustdoc", "docs.rs"];
+    const elsewhere = [LEADING_RECIPE, INSTALLATION, ...generators];
     assert.deepEqual(Object.keys(snippets).sort(), [...elsewhere, ...Object.keys(RECIPES)].sort());
   });
 
