@@ -73,12 +73,13 @@ pub struct Note {
 pub type Label = (Rc<str>, Rc<str>);
 
 /// What a label can rename, apart from clients: the kinds of messages, and the operator's lifeline.
-const KINDS: [&str; 17] = [
+const KINDS: [&str; 19] = [
     "RequestVote",
     "vote",
     "denial",
     "RequestPreVote",
     "PreVote",
+    "PreVote denial",
     "AppendEntries",
     "entries",
     "heartbeat",
@@ -89,6 +90,7 @@ const KINDS: [&str; 17] = [
     "TimeoutNow",
     "request",
     "answer",
+    "refusal",
     "command",
     "operator",
 ];
@@ -139,6 +141,7 @@ impl SequenceOptions {
     /// A specific label overrides `AppendEntries`, which covers both entries and heartbeats. A refusal without its own
     /// label takes the positive reply's only if a field in it gives the outcome, because any other label may claim
     /// success. So `vote = Reply({voteGranted})` also applies to denials, but `vote = VoteGranted` does not.
+    /// `PreVote` names both replies, so it applies to a denial unless it would hide the word "denied".
     pub fn message_label(&self, from: Actor, kind: MessageKind) -> Option<&str> {
         use MessageKind as M;
         let fallback = |word| self.label(word).filter(|label| shows_outcome(label));
@@ -148,7 +151,12 @@ impl SequenceOptions {
             M::VoteDenied => self.label("denial").or(fallback("vote")),
             M::PreVoteRequest => self.label("requestprevote"),
             M::PreVoteGranted => self.label("prevote"),
-            M::PreVoteDenied => fallback("prevote"),
+            M::PreVoteDenied => {
+                let of_both = self
+                    .label("prevote")
+                    .filter(|label| !is_exact(label) || shows_outcome(label));
+                self.label("prevote denial").or(of_both)
+            }
             M::Entries(_) => self.label("entries").or(self.label("appendentries")),
             M::Heartbeat => self.label("heartbeat").or(self.label("appendentries")),
             M::Accepted => self.label("acknowledgement"),
@@ -159,7 +167,7 @@ impl SequenceOptions {
             M::Request if from == Actor::Operator => self.label("command"),
             M::Request => self.label("request"),
             M::Answer => self.label("answer"),
-            M::RequestRejected => fallback("answer"),
+            M::RequestRejected => self.label("refusal").or(fallback("answer")),
         }
     }
 
@@ -226,7 +234,7 @@ fn message_fields(kind: &str) -> Vec<&'static str> {
     const COMMON: &[&str] = &["term", "currentTerm"];
     let specific: &[&'static str] = match kind {
         "requestvote" | "requestprevote" => &["lastLogIndex", "lastLogTerm"],
-        "vote" | "denial" | "prevote" => &["voteGranted"],
+        "vote" | "denial" | "prevote" | "prevote denial" => &["voteGranted"],
         "appendentries" | "entries" | "heartbeat" => {
             &["prevLogIndex", "prevLogTerm", "entries", "lastIndex", "leaderCommit"]
         }

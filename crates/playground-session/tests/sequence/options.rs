@@ -67,6 +67,44 @@ fn a_refusal_says_that_it_refuses_under_any_label() {
 }
 
 #[test]
+fn a_denied_pre_vote_can_be_labeled() {
+    // S1's log is behind, so both of its peers deny the pre-vote.
+    let steps = "options: pre-vote\nlog of S2, S3: 1\nterm of S1: 1\nat 0 ms: time out S1\n+50 ms: heal\n";
+    for (labels, expected) in [
+        ("PreVote = Poll", "Poll: denied, your log is behind"),
+        ("PreVote = Poll({voteGranted})", "Poll(false)"),
+        ("PreVote denial = No({voteGranted}), PreVote = Yes", "No(false)"),
+        (r#"PreVote = "Yes", PreVote denial = "No""#, "No"),
+        (r#"PreVote = "Yes""#, "pre-vote denied"),
+        ("vote = Ballot({voteGranted}), denial = Ballot", "pre-vote denied"),
+    ] {
+        let rows = rows_of(&format!("labels: {labels}\n{steps}"));
+        assert_in_order(&rows, &[&format!("S2 to S1: {expected}")]);
+    }
+}
+
+#[test]
+fn a_refused_request_can_be_labeled() {
+    let steps = "+50 ms: write x=1 by c1 to S2\n+100 ms: heal\n";
+    for (labels, expected) in [
+        ("answer = Done, refusal = Error", "Error: redirect to S1"),
+        ("answer = Reply({content})", "Reply(redirect to S1)"),
+        ("answer = Done", "redirect to S1"),
+    ] {
+        let rows = rows_of(&format!("labels: {labels}\n{ELECTED}{steps}"));
+        assert_in_order(&rows, &[&format!("S2 to client: {expected}")]);
+    }
+}
+
+#[test]
+fn a_missing_comma_before_the_label_of_a_refusal_is_reported() {
+    for next in ["PreVote denial = No", "refusal = No"] {
+        let why = played(&format!("labels: vote = Yes; {next}\n{ELECTED}")).expect_err(next);
+        assert!(why.contains("previous label"), "{why}");
+    }
+}
+
+#[test]
 fn a_specific_label_overrides_a_general_one() {
     let steps = "then: write k=7 to S1\nwhen S3 applied k=7: say: Applied.\n";
     let rows = rows_of(&format!(

@@ -39,8 +39,8 @@ fn begins_with_label(text: &str) -> bool {
     let source = SourceLine::new(1, &text[..text.floor_char_boundary(NAME_BYTES_MAX)]);
     let mut line = source.line();
     let can_be_renamed = line.optional(Line::client).is_some()
-        || line.optional(MessageKind::parse).is_some()
-        || line.accept_any(&["operator", "command"]);
+        || line.accept_any(&["operator", "command", "PreVote denial", "refusal"])
+        || line.optional(MessageKind::parse).is_some();
     // "entries={entries}" shows a field.
     can_be_renamed && line.accept_sign("=") && !line.accept_sign("{")
 }
