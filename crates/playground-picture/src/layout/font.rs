@@ -9,10 +9,11 @@
 
 use unicode_segmentation::UnicodeSegmentation;
 
-/// If none of the first four fonts is installed, the picture squeezes the fallback font to the same widths. DejaVu Sans
-/// is named for resvg, which takes `sans-serif` to mean Arial, and draws no text without a font.
-pub const FONT_FAMILY: &str = "Helvetica, Arial, 'Liberation Sans', Arimo, 'PingFang SC', 'Microsoft YaHei', \
-    'Noto Sans CJK SC', 'DejaVu Sans', sans-serif";
+/// If none of the first four fonts is installed, the picture squeezes the fallback font to the same widths. Linux's
+/// usual fonts come before the Chinese ones, which would draw an English apostrophe full-width. resvg also needs them
+/// by name, because it takes `sans-serif` to mean Arial, and draws no text without a font.
+pub const FONT_FAMILY: &str = "Helvetica, Arial, 'Liberation Sans', Arimo, 'Noto Sans', 'DejaVu Sans', \
+    'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /// The monospaced fonts. A Linux font comes first, because CairoSVG tries only the first and usually runs on Linux.
 pub const CODE_FAMILY: &str = "'DejaVu Sans Mono', Menlo, 'Liberation Mono', 'Courier New', monospace";
@@ -282,6 +283,17 @@ fn can_break(before: char, after: char) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn chinese_fonts_draw_only_what_the_latin_fonts_lack() {
+        let families: Vec<&str> = FONT_FAMILY.split(", ").map(|name| name.trim_matches('\'')).collect();
+        let position = |name| families.iter().position(|&family| family == name).expect(name);
+        for latin in ["Arial", "Noto Sans", "DejaVu Sans"] {
+            for chinese in ["PingFang SC", "Microsoft YaHei", "Noto Sans CJK SC"] {
+                assert!(position(latin) < position(chinese), "{chinese} would draw “S1’s”");
+            }
+        }
+    }
 
     #[test]
     fn lines_break_between_words_and_keep_their_punctuation() {
