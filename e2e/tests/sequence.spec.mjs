@@ -4,6 +4,7 @@
 // current simulated time.
 
 import AxeBuilder from "@axe-core/playwright";
+import sharp from "sharp";
 
 import { holdRequests } from "../support/network.mjs";
 import { ANY, containing, t } from "../support/texts.mjs";
@@ -266,6 +267,49 @@ isolated(
     await expect(row(figure, t("sequence.with_colon", /S[23]/, t("sequence.leader")))).toBeAttached();
   },
 );
+
+/** The edges of a diagram that have a shadow, which darkens most of the second line of pixels from that edge. */
+async function shadedEdges(playground) {
+  const { width, height, top } = await diagram(playground).evaluate((scroller) => ({
+    width: scroller.clientWidth,
+    height: scroller.clientHeight,
+    top: scroller.querySelector(".heads").clientHeight,
+  }));
+  const image = sharp(await diagram(playground).screenshot()).grayscale();
+  const lines = {
+    top: { left: 0, top: top + 1, width, height: 1 },
+    bottom: { left: 0, top: height - 2, width, height: 1 },
+    left: { left: 1, top, width: 1, height: height - top },
+    right: { left: width - 2, top, width: 1, height: height - top },
+  };
+  const edges = [];
+  for (const [edge, line] of Object.entries(lines)) {
+    const pixels = await image.clone().extract(line).raw().toBuffer();
+    if (pixels.filter((gray) => gray < 250).length > 0.75 * pixels.length) edges.push(edge);
+  }
+  return edges;
+}
+
+isolated("a shadow marks each edge beyond which the diagram goes on @firefox", async ({ page }) => {
+  const nineServers = 'show="sequence" nodes="9" seed="7" at="2 s"';
+  const [short, long] = await openHost(
+    page,
+    `<raft-playground scenario="${SCRIPT}" step="3" loading="eager"></raft-playground>
+     <raft-playground ${nineServers} loading="eager" style="width: 320px"></raft-playground>`,
+  );
+  await expect(row(short, APPEND)).toBeVisible();
+  expect(await shadedEdges(short)).toEqual([]);
+  expect(await diagram(short).evaluate((scroller) => scroller.scrollWidth - scroller.clientWidth)).toBe(0);
+
+  await expect(rows(long).last()).toBeVisible();
+  for (const [offset, edges] of [
+    [10_000, ["top", "left"]],
+    [-10_000, ["bottom", "right"]],
+  ]) {
+    await diagram(long).evaluate((scroller, offset) => scroller.scrollTo(offset, offset), offset);
+    await expect.poll(() => shadedEdges(long)).toEqual(edges);
+  }
+});
 
 isolated("an image tells the whole story, and keeps its size when it comes alive", async ({ page }) => {
   const svg = imageOf(SCRIPT);

@@ -8,6 +8,7 @@ use playground_session::layout::SERVERS_MAX;
 use playground_session::picture::poster::{
     BORDER_WIDTH, CAPTION_HEIGHT, INSET, INVITATION_HEIGHT, ROW_HEIGHT, RingHeights,
 };
+use playground_session::picture::sequence::HEADS_HEIGHT;
 use playground_session::picture::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, table_height};
 use playground_session::session::Config;
 
@@ -48,6 +49,7 @@ pub(crate) fn style_sheet() -> String {
         ("table-cell-height", CELL_HEIGHT),
         ("table-large-cell-height", LARGE_CELL_HEIGHT),
         ("table-span-height", SPAN_HEIGHT),
+        ("heads-height", HEADS_HEIGHT),
     ]);
     let layouts = in_pixels(&[
         ("stage-height-max", STAGE_HEIGHT_MAX),
