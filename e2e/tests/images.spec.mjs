@@ -445,28 +445,6 @@ test("Share's HTML keeps the step, and both formats mention CORS", async ({ page
   await expect(dialog.getByLabel(t("clip.code"))).toHaveValue(/ step="2"[^]*<p>The vote is split\..*step=2"/);
 });
 
-test("Share's preview of a diagram in HTML has no table of states, like the element", async ({ page }) => {
-  const dialog = await openFigureDialog(page, "index.html#example=split-vote&step=1");
-  await choice(dialog, "clip.as_html").check();
-  await page.evaluate(() => {
-    const { set } = Object.getOwnPropertyDescriptor(HTMLImageElement.prototype, "src");
-    Object.defineProperty(HTMLImageElement.prototype, "src", {
-      set(address) {
-        globalThis.previewed = fetch(address).then((response) => response.text());
-        set.call(this, address);
-      },
-    });
-  });
-  await choice(dialog, "clip.sequence").check();
-  const preview = () => page.evaluate(() => globalThis.previewed);
-  await expect.poll(preview).toContain("RequestVote");
-  expect(await preview()).not.toContain(t("sequence.state_now"));
-
-  const figure = await openArticle(page, await dialog.getByLabel(t("clip.code")).inputValue());
-  await expect(figure.host.locator(".sequence")).toContainText("RequestVote");
-  await expect(figure.host.locator(".sequence")).not.toContainText(t("sequence.state_now"));
-});
-
 test("Share does not offer a puzzle as logs only", async ({ page }) => {
   const dialog = await openFigureDialog(page, "index.html#puzzle=next-in-line");
   await expect(choice(dialog, "clip.ring")).toBeChecked();

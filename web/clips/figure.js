@@ -12,6 +12,7 @@ import renderTexts from "texts:render";
 import { download } from "../element/sharing/download.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
+import { ElementPreview } from "./element-preview.js";
 import { embedCode, scriptTag, sentenceTag } from "./embed-code.js";
 import { group, viewsOf } from "./form.js";
 import { ScriptImage } from "./image.js";
@@ -23,7 +24,8 @@ import { kilobytes } from "./reel.js";
  * The form's values.
  * @typedef {object} Choices
  * @property {"image" | "html"} [format] Missing if only HTML is possible.
- * @property {"ring" | "ring logs" | "logs" | "sequence"} show Which views of the cluster the figure has.
+ * @property {"ring" | "ring logs" | "logs" | "sequence" | "failure-table"} show Which views of the cluster the figure
+ *   has.
  * @property {"one" | "all"} [steps] Whether an image shows one captioned step, or a strip of all steps.
  */
 
@@ -37,7 +39,7 @@ import { kilobytes } from "./reel.js";
  */
 
 export class FigureContent {
-  /** What is exported. Its `clip` draws the history, and its `image` supplies the scenario for an image. */
+  /** What is exported. Its `clip` describes the history, and its `image` supplies the scenario for an image. */
   #subject;
   /** What a page needs to embed the playground: its link, the element's attributes and the script's URL. */
   #embedding;
@@ -45,7 +47,8 @@ export class FigureContent {
   /** The step's caption or the headline, and the moment that it describes. */
   #opening;
   #status = html("div", { role: "status" });
-  #preview = new Preview((reason) => this.#showStatus(/** @type {Error} */ (reason).message));
+  #elementPreview = new ElementPreview();
+  #imagePreview = new Preview((reason) => this.#showStatus(/** @type {Error} */ (reason).message));
   #form = html("form", { class: "choices-of-clip" });
   #stepChoices;
   #codeField = html("textarea", { class: "embed-code", readonly: "" });
@@ -85,7 +88,7 @@ export class FigureContent {
     const preview = html(
       "div",
       { class: "preview as-in-article" },
-      html("div", { tabindex: "0" }, this.#preview.canvas),
+      html("div", { tabindex: "0" }, this.#imagePreview.canvas, this.#elementPreview.element),
     );
     const inputs = html("fieldset", { class: "inputs" }, this.#form);
     const buttons = html("fieldset", { class: "saving" }, this.#saveButton, this.#copyButton);
@@ -97,7 +100,8 @@ export class FigureContent {
   }
 
   close() {
-    this.#preview.stop();
+    this.#imagePreview.stop();
+    this.#elementPreview.clear();
     this.#subject.clip.free();
   }
 
@@ -107,7 +111,9 @@ export class FigureContent {
     const formats = Object.entries({ image: words("as_image"), html: words("as_html") });
     // The logs alone leave no room for a puzzle's task.
     const offered = viewsOf("figure", words).filter(([view]) => view !== "logs" || !this.#embedding.isPuzzle);
-    const { show } = clip.defaults();
+    const hasTable = Boolean(this.#embedding.linkWithTable);
+    if (hasTable) offered.push(["failure-table", words("failure_table")]);
+    const show = hasTable ? "failure-table" : clip.defaults().show;
     const chosen = offered.some(([view]) => view === show) ? show : "ring logs";
     const views = group(words("show"), "radio", "show", offered, [chosen]);
     if (image) this.#form.append(group(words("format"), "radio", "format", formats, ["image"]));
@@ -132,6 +138,8 @@ export class FigureContent {
     this.#updateControls(isImage, show);
 
     this.#codeField.value = "";
+    this.#imagePreview.canvas.hidden = true;
+    this.#elementPreview.clear();
     try {
       const description = this.#describe(show, steps);
       if (isImage) this.#showImage(description);
@@ -141,7 +149,7 @@ export class FigureContent {
     }
 
     const hasFailed = !this.#codeField.value;
-    this.#saveButton.disabled = this.#copyButton.disabled = this.#preview.canvas.hidden = hasFailed;
+    this.#saveButton.disabled = this.#copyButton.disabled = hasFailed;
   }
 
   /**
@@ -204,7 +212,9 @@ export class FigureContent {
       const name = fileName(fragment, svg, "raft.svg", "figure");
       this.#file = { name, svg };
       this.#codeField.value = markdown(altText, name, "");
-      this.#showPreview(svg, altText);
+      this.#imagePreview.canvas.ariaLabel = altText || this.#words("preview");
+      this.#imagePreview.canvas.hidden = false;
+      this.#imagePreview.show(svg);
     } finally {
       scriptImage.free();
     }
@@ -213,25 +223,24 @@ export class FigureContent {
   /** @param {Description} description */
   #showHtml({ show, overridesShow, atUs }) {
     const { clip, lang } = this.#subject;
-    const { link, frame, step } = this.#embedding;
-    const { caption } = this.#opening;
+    const { frame, script, linkWithTable } = this.#embedding;
+    const isTable = show === "failure-table";
+    const link = isTable && linkWithTable ? linkWithTable : this.#embedding.link;
+    const caption = isTable ? this.#words("about_table") : this.#opening.caption;
 
     /** @type {Record<string, string>} */
     const attributes = {};
     if (atUs !== undefined) attributes.at = `${atUs / 1_000} ms`;
-    if (overridesShow) attributes.show = `${show} headline controls`;
+    if (isTable) attributes["failure-table"] = "";
+    else if (overridesShow) attributes.show = `${show} headline controls`;
     attributes.lang = lang;
 
     // Readers see the caption and a link if the playground does not run.
     const fallback = () => sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"));
     this.#codeField.value = frame?.(attributes) ?? embedCode(this.#embedding, attributes, fallback());
-    this.#showPreview(clip.poster(step - 1, { show }), caption);
-  }
 
-  /** @type {(svg: string, altText: string) => void} */
-  #showPreview(svg, altText) {
-    this.#preview.canvas.ariaLabel = altText || this.#words("preview");
-    this.#preview.show(svg);
+    const content = { ...this.#embedding.attributes, ...attributes, ...(script && { scenario: script }) };
+    this.#elementPreview.show({ ...content, theme: clip.defaults().theme }, caption || this.#words("preview"));
   }
 
   #save() {

@@ -344,8 +344,6 @@ export interface Clip {
   plan(options: ClipOptions): [width: number, height: number, delaysMs: number[]];
   /** Renders a frame of the most recently planned clip as SVG. */
   frame(nth: number): string;
-  /** A figure that opens at the step with this index, as SVG. Throws if an option is invalid. */
-  poster(stop: number, options: ClipOptions): string;
   /** The sentence that stands for a figure, and its time. */
   opening(stop: number): [sentence: string, atUs: number];
   /** Throws if the range is too long. */

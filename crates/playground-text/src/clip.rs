@@ -56,6 +56,7 @@ crate::texts! {
     format = "Format", "格式";
     as_image = "Markdown image", "Markdown 图片";
     as_html = "HTML", "HTML";
+    failure_table = "Failure table", "故障表";
     steps = "Steps", "步骤";
     one_step(step) = "Step {step}", "第 {step} 步";
     all_steps = "All, as a strip", "全部（分步图）";
@@ -66,5 +67,6 @@ crate::texts! {
     copy_code = "Copy the code", "复制代码";
     save_image = "Save the image", "保存图片";
     code_copied = "Copied.", "已复制。";
+    about_table = "A table of the failures that this cluster survives.", "这张表列出集群能扛住哪些故障。";
     open_live = "Open it in the Raft Playground.", "在 Raft 演练场中打开。";
 }

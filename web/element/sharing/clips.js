@@ -75,10 +75,10 @@ export async function embeddingOf({ element, opener }) {
  * @param {Lifecycle} instance
  * @param {Awaited<ReturnType<typeof embeddingOf>>} embedded
  */
-export async function imageOf(instance, { attributes, hasTask, isPuzzle }) {
+export async function imageOf(instance, { attributes, hasTask, isPuzzle, linkWithTable }) {
   const { element, opener } = instance;
   // An image cannot carry a task or open the failure table, and a puzzle's script would give its solution away.
-  if (hasTask || "failure-table" in attributes || isPuzzle) return undefined;
+  if (hasTask || linkWithTable || isPuzzle) return undefined;
 
   const [id] = opener.example.split("&");
   const [program, exampleScript] = await Promise.all([loadProgram(), id ? sourceOf(id) : ""]);

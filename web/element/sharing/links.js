@@ -44,13 +44,14 @@ export function currentLink({ element, opener, detachedState }, example) {
  * points to this element on the host page.
  * @param {Element} element
  * @param {string} example
+ * @param {boolean} opensTable Whether the link opens the failure table.
  */
-export function clusterLink(element, example) {
+export function clusterLink(element, example, opensTable = showsFailureTable(element)) {
   const page = pageAddress();
   if (!page) return `${hostPageAddress()}${fragmentOf(element, example)}&figure=${figureNumber(element)}`;
 
   const names = namesOption("?", serverNames(element, example));
-  const table = !example && showsFailureTable(element) ? "&failure-table" : "";
+  const table = !example && opensTable ? "&failure-table" : "";
   return page + names + fragmentOf(element, example) + table;
 }
 
@@ -141,17 +142,18 @@ function frameHeight(element, layout) {
  * The HTML of an iframe that shows the element's content.
  * @param {Element} element
  * @param {string} example
- * @param {Record<string, string>} [attributes] Further attributes of the element in the frame.
+ * @param {Record<string, string>} attributes Further attributes of the element in the frame.
  */
 function iframeHtml(element, example, attributes) {
-  const table = showsFailureTable(element) ? "&failure-table" : "";
-  const height = frameHeight(element, table ? "failure-table" : targetKind(example));
+  const height = frameHeight(element, "failure-table" in attributes ? "failure-table" : targetKind(example));
   const names = namesOption("&", serverNames(element, example));
-  const options = `?${new URLSearchParams({ lang: element.snapshot().lang, ...attributes })}${names}${table}`;
+  const options = `?${new URLSearchParams({ lang: element.snapshot().lang, ...attributes })}${names}`;
   const page = isOneFile ? pageAddress() : new URL("embed.html", pageAddress());
   const address = escapeAmpersands(`${page}${options}${fragmentOf(element, example)}`);
   const size = `width="100%" height="${height}"`;
-  return `<iframe src="${address}" title="Raft Playground" ${size} frameborder="0" loading="lazy"></iframe>`;
+  // A frame from another origin can copy links and enter full screen only if its parent allows that.
+  const behavior = 'allow="clipboard-write; fullscreen" loading="lazy"';
+  return `<iframe src="${address}" title="Raft Playground" ${size} frameborder="0" ${behavior}></iframe>`;
 }
 
 /**
@@ -166,13 +168,14 @@ export function describeEmbedding(element, example) {
     : { state: element.getState() + taskSuffix(element) };
   const names = serverNames(element, example);
   if (names) attributes.names = names;
-  if (showsFailureTable(element)) attributes["failure-table"] = "";
 
   return {
     scriptAddress: new URL("raft-playground.js", pageAddress()).href,
     attributes,
     hasTask: Boolean(taskSuffix(element)),
-    link: clusterLink(element, example),
+    link: clusterLink(element, example, false),
+    // The failure table can be embedded only while it is open.
+    linkWithTable: showsFailureTable(element) ? clusterLink(element, example, true) : undefined,
     frame: isOneFile ? iframeHtml.bind(undefined, element, example) : undefined,
   };
 }
@@ -186,5 +189,5 @@ export const SHARED_TEXTS = {
   link: clusterLink,
   table: tableLink,
   lesson: (_, lesson) => fragmentLink(lesson),
-  frame: iframeHtml,
+  frame: (element, example) => iframeHtml(element, example, showsFailureTable(element) ? { "failure-table": "" } : {}),
 };

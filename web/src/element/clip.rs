@@ -1,7 +1,7 @@
 //! The API that the scripts in `web/clips/` call.
 //!
 //! A [`Clip`] holds its own copy of the history, so drawing never disturbs the playground. For an animation, the script
-//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip or a poster takes a single call.
+//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip takes a single call.
 
 use js_sys::Reflect;
 use playground_session::clip::{self, Look, Range, Reel};
@@ -120,15 +120,6 @@ impl Clip {
         let (range, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
         let strip = self.clip.strip(&range, &look).map_err(|problem| self.error(&problem))?;
         Ok(strip.to_string())
-    }
-
-    /// Renders a figure that opens at the stop with this index as SVG.
-    ///
-    /// # Errors
-    /// Fails if an option is invalid.
-    pub fn poster(&mut self, stop: usize, options: &JsValue) -> Result<String, JsError> {
-        let (_, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
-        Ok(self.clip.preview(stop, look).to_string())
     }
 
     /// Returns the description of a figure's opening moment, and that moment's time in microseconds. An example is

@@ -10,7 +10,7 @@
 use std::rc::Rc;
 
 use playground_model::prose::{self, Span};
-use playground_model::{Layers, PartSet, Scene};
+use playground_model::{Layers, Scene};
 use playground_picture::Still;
 use playground_picture::poster::Poster;
 use playground_picture::svg::{Colors, Element};
@@ -34,23 +34,6 @@ impl Clip {
             self.sequence(None, look)
         } else {
             self.choose_poster(stop, look).draw()
-        }
-    }
-
-    /// Draws what an element shows when it opens at `stop`.
-    pub fn preview(&mut self, stop: usize, mut look: Look) -> Element {
-        if !look.is_sequence {
-            return self.poster(Some(stop), &look);
-        }
-        // An element grows to fit only its script's own diagram. Any other seldom has room for the tables of states.
-        if !self.parts_of_example().is_some_and(|show| show.has(PartSet::SEQUENCE)) {
-            look.layers = look.layers.changed_by("-states").expect("it names a layer");
-        }
-        let (_, opening_us) = self.poster_scene(Some(stop));
-        if self.example.is_none() && opening_us != self.shown_us {
-            self.sequence_of_range(&(0..=opening_us), &look)
-        } else {
-            self.sequence(Some(stop), &look)
         }
     }
 

@@ -1,0 +1,35 @@
+// The preview of a figure's HTML. It is the element that the code creates, so the two cannot differ.
+
+import { html } from "../element/dom.js";
+
+const EVENTS = ["raft-ready", "raft-change", "raft-solved", "raft-error"];
+
+export class ElementPreview {
+  element = html("div", { class: "element-preview", role: "img" });
+
+  constructor() {
+    // The dialog is inside a playground, whose listeners would take these events for that playground's own.
+    for (const name of EVENTS) this.element.addEventListener(name, (event) => event.stopPropagation());
+  }
+
+  /**
+   * @param {Record<string, string>} attributes
+   * @param {string} description For readers who cannot see the preview.
+   */
+  show(attributes, description) {
+    const playground = document.createElement("raft-playground");
+    for (const [name, value] of Object.entries(attributes)) playground.setAttribute(name, value);
+    playground.setAttribute("loading", "eager");
+    // A change in the preview would not reach the code.
+    playground.inert = true;
+    this.element.ariaLabel = description;
+    this.element.replaceChildren(playground);
+    this.element.hidden = false;
+  }
+
+  /** Removes the element, which frees its playground. */
+  clear() {
+    this.element.replaceChildren();
+    this.element.hidden = true;
+  }
+}
