@@ -100,20 +100,22 @@ test("a file gives a figure with its names, notes and code, at one height", asyn
   await expect(figure.host.getByRole("alert")).toContainText(t("mistakes.repeated_name", "East"));
 });
 
-for (const attributes of ['src="figure.raft"', 'src="figure.raft" show="ring"', 'nodes="3" at="1 s"']) {
-  test(`a click plays on, and one button starts over: ${attributes}`, async ({ page }) => {
+for (const [attributes, goBack] of [
+  ['src="figure.raft"', (figure) => figure.button(t("examples.back_to_step", 1)).click()],
+  ['src="figure.raft" show="ring"', (figure) => figure.button(t("examples.start_over")).click()],
+  ['nodes="3" at="1 s"', (figure) => figure.fromFigureMenu(t("examples.start_over"))],
+]) {
+  test(`a click plays on, and the reader can start over: ${attributes}`, async ({ page }) => {
     const figure = await openLiveFigure(page, `<raft-playground ${attributes} speed="1"></raft-playground>`);
     const before = await figure.snapshot();
     const height = await heightOf(figure);
-    await expect(figure.host.getByText(t("examples.click_to_crash"))).toBeVisible();
 
     await figure.shape(before.leader).click();
     await expect(figure.host.locator(".headline, .news")).toContainText(/(became|is) the leader/);
     expect(await heightOf(figure)).toBe(height);
-    const back = figure.button(t("examples.start_over")).or(figure.button(t("examples.back_to_step", 1)));
-    await back.click();
+    await goBack(figure);
     await expect.poll(() => figure.snapshot()).toMatchObject({ nowUs: before.nowUs, playing: false });
-    await expect(back).toBeHidden();
+    await expect(figure.button(t("examples.start_over")).or(figure.button(t("examples.back_to_step", 1)))).toBeHidden();
   });
 }
 
@@ -140,7 +142,7 @@ test("a subtitle replaces the caption while a step plays again, and Skip ends th
     page,
     '<raft-playground src="figure.raft" step="2" speed="1000"></raft-playground>',
   );
-  await figure.button(t("examples.replay_step")).click();
+  await figure.fromFigureMenu(t("examples.replay_step"));
   await expect(figure.host.locator(".subtitle")).toContainText("infra");
   await expect(figure.host.locator(".caption .now")).toBeHidden();
   await figure.button(t("examples.skip")).click();
@@ -206,7 +208,7 @@ for (const { width, script } of [
     expect(await measureWithTextBelow(figure.host)).toEqual(before);
 
     await figure.set("step", "2");
-    await expect(figure.button(t("examples.start_over"))).toBeVisible();
+    await expect(figure.button(t("examples.next"))).toBeDisabled();
     expect(await measureWithTextBelow(figure.host)).toEqual(before);
   });
 }
@@ -387,7 +389,7 @@ test("a layout with a panel invites a click and can start over", async ({ page }
     page,
     '<raft-playground seed="7" at="600 ms" show="ring rules controls"></raft-playground>',
   );
-  await expect(figure.host.getByText(t("examples.click_to_crash"))).toBeVisible();
+  await expect(figure.invitation()).toBeVisible();
   await figure.shape(3).click();
   await figure.host.getByRole("button", { name: t("examples.start_over") }).click();
   await expect.poll(async () => (await figure.call("snapshot")).servers[2].role).not.toBe("crashed");
@@ -540,7 +542,7 @@ test("a violation is told in the caption, the buttons fit, and the panel opens o
       });
     await expect.poll(overhang, `${width} px`).toBeLessThanOrEqual(0);
   }
-  await figure.host.locator("button.rules-off").click();
+  await figure.host.locator("button.violation").click();
   await expect(figure.host.locator(".guarantees .violated").first()).toBeVisible();
 });
 

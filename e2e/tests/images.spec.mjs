@@ -412,7 +412,7 @@ test("a reader can heal a figure by its button or its wall, and Full page keeps 
   await page.mouse.click(wall.x, wall.y);
   await expect.poll(cutCount).toBe(0);
 
-  const [tab] = await Promise.all([context.waitForEvent("page"), figure.button(t("controls.open_in_full")).click()]);
+  const [tab] = await Promise.all([context.waitForEvent("page"), figure.fromFigureMenu(t("controls.open_in_full"))]);
   const full = new Playground(tab.locator("raft-playground"));
   await full.ready();
   expect((await full.snapshot()).names).toEqual(["east", "west", "north", "south", "spare"]);

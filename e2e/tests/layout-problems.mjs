@@ -44,8 +44,9 @@ export async function layoutProblems(element) {
     const mainPicture = findVisible(".tall .sequence-tab").length > 0 ? ".sequence" : ".ring";
     const parts = [{ selector: mainPicture, width: 200, height: 150 }];
 
-    // An embed has a button that opens the full page, and the full page has tabs.
-    if (root.querySelector(".article")) parts.push({ selector: ".full", width: 12, height: 24 });
+    // An embed has a menu or a button that opens the full page, and the full page has tabs.
+    if (root.querySelector(".with-menu")) parts.push({ selector: ".tools > .opens", width: 36, height: 36 });
+    else if (root.querySelector(".article")) parts.push({ selector: ".full", width: 12, height: 24 });
     else parts.push({ selector: ".tabs", width: 200, height: 24 });
 
     // A figure, the simplest embed, has one main button instead of the playback controls.

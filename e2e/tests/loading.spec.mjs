@@ -47,7 +47,7 @@ isolated("a script that only listens receives `raft-ready` and `raft-change`", a
 isolated("in an article, “Full page” works on the first click", async ({ page }) => {
   await page.goto("example.html");
   const full = page.waitForEvent("popup");
-  await page.locator("#first .full").click();
+  await new Playground(page.locator("#first")).fromFigureMenu(t("controls.open_in_full"));
   await expect.poll(async () => (await full).url()).toContain("#v1.");
 });
 

@@ -199,6 +199,22 @@ export class Playground {
       .click();
   }
 
+  /** The button that opens the menu in an embed's row. */
+  figureMenuButton() {
+    return this.host.locator(".opens[popovertarget=figure-menu]");
+  }
+
+  /** Chooses an item of the menu in an embed's row. */
+  async fromFigureMenu(name) {
+    await this.figureMenuButton().click();
+    await this.host.locator("#figure-menu").getByRole("button", { name, exact: true }).click();
+  }
+
+  /** The label at a server that invites the reader to click it. */
+  invitation() {
+    return this.host.locator(".invitation-label");
+  }
+
   /** Presses a button that is in the header if there is room, and in the main menu on a phone. */
   async fromHeader(name) {
     await expect(this.host.locator("header")).toBeVisible();

@@ -117,19 +117,32 @@ for (const [width, height] of [
   });
 }
 
-for (const address of ["index.html#example=partition&step=2", "embed.html?example=partition&step=2"]) {
+/** Each page, how the keyboard chooses a picture there, and what has the focus afterward. */
+const PICTURE_SWITCHES = {
+  "index.html#example=partition&step=2": async (playground, name) => {
+    await playground.button(name).press("Enter");
+    return playground.button(name);
+  },
+  "embed.html?example=partition&step=2": async (playground, name) => {
+    await playground.figureMenuButton().press("Enter");
+    await playground.button(name).press("Enter");
+    return playground.figureMenuButton();
+  },
+};
+
+for (const [address, choosePicture] of Object.entries(PICTURE_SWITCHES)) {
   test(`the reader's choice of a picture keeps the moment and outlasts the step, in ${address}`, async ({ page }) => {
     const playground = await Playground.open(page, address);
     await playground.hurry();
     const { nowUs } = await playground.snapshot();
     for (const [name, selector] of Object.entries(PICTURES)) {
-      await playground.button(t(name)).press("Enter");
+      const focused = await choosePicture(playground, t(name));
       await expect(playground.host.locator(selector)).toBeVisible();
-      await expect(playground.button(t(name))).toBeFocused();
+      await expect(focused).toBeFocused();
       expect((await playground.snapshot()).nowUs).toBe(nowUs);
     }
 
-    await playground.button(t("sequence.tab")).click();
+    await choosePicture(playground, t("sequence.tab"));
     await playground.host.locator(".choices button:visible").first().click();
     await expect(playground.host.locator(".guess")).toBeVisible();
     await expect(playground.host.locator(".sequence").getByLabel(t("sequence.deletes", "x=1")).first()).toBeAttached();
@@ -155,10 +168,10 @@ when somebody leads: say: Elected.`;
   await figure.button(t("examples.next")).click();
   await expect(figure.host.locator(".sequence")).toBeVisible();
   for (const [name, selector] of Object.entries(PICTURES)) {
-    await figure.button(t(name)).click();
+    await figure.fromFigureMenu(t(name));
     await expect(figure.host.locator(selector)).toBeVisible();
     expect((await figure.host.boundingBox()).height).toBeCloseTo(height, 0);
   }
   await expect(fixed.host.locator(".logs")).toBeVisible();
-  await expect(fixed.host.locator(".picture-switch")).toHaveCount(0);
+  await expect(fixed.host.getByText(t("controls.ring"), { exact: true })).toHaveCount(0);
 });

@@ -283,7 +283,8 @@ test("in WebKit a tab opens during the click", async () => {
     };
   });
   await runInPage((playground) => playground.scrollIntoView());
-  await clickDuringLongRender(".full");
+  await runInPage(({ shadowRoot }) => shadowRoot.querySelector(".tools > .opens").click());
+  await clickDuringLongRender(".full > button");
   assert.equal(await waitInPage(() => globalThis.taskOfOpen), "click");
 
   await retryUntil(
