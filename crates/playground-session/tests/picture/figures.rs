@@ -531,3 +531,14 @@ fn a_no_op_that_has_replaced_a_write_keeps_its_column() {
     assert_eq!([count("1"), count("3")], [0, 5], "{shown:?}");
     assert!(count("2") >= 5, "{shown:?}");
 }
+
+#[test]
+fn a_no_op_has_a_tally_if_its_caption_is_about_it() {
+    let has_tally = |caption: &str| {
+        let script = format!("version: 2\ntitle: t\nat 0 ms: time out S1\n+100 ms: say: {caption}");
+        let texts = poster_texts(&script, &Look::default());
+        texts.iter().any(|text| text.contains("5 copies"))
+    };
+    assert!(has_tally("The no-op is committed."));
+    assert!(!has_tally("S1 leads."));
+}

@@ -29,8 +29,8 @@ const SIZES: [(f64, f64); 8] = [
 ];
 /// The ring's area in a 1366x650 window, in a 680-pixel column and in a 390x664 window.
 const LAPTOP: (f64, f64) = (838.0, 453.0);
-const ARTICLE: (f64, f64) = (670.0, 344.0);
-const PHONE: (f64, f64) = (382.0, 316.0);
+pub(super) const ARTICLE: (f64, f64) = (670.0, 344.0);
+pub(super) const PHONE: (f64, f64) = (382.0, 316.0);
 
 const TALL_LAPTOP: (f64, f64) = (632.0, 580.0);
 const EMBED: (f64, f64) = (710.0, 478.0);
@@ -62,7 +62,7 @@ fn collisions(svg: &Element) -> Vec<String> {
 }
 
 /// Runs `check` at every stop (caption) of every example and puzzle, and fails with all the problems that it returns.
-fn at_every_stop(lang: Lang, mut check: impl FnMut(&mut Session) -> Vec<String>) {
+pub(super) fn at_every_stop(lang: Lang, mut check: impl FnMut(&mut Session) -> Vec<String>) {
     let mut stops = 0;
     let mut problems = Vec::new();
     for chapter in library(lang).chapters.iter().filter(|chapter| !chapter.is_course) {

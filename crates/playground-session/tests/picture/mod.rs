@@ -3,6 +3,7 @@
 mod composition;
 mod content;
 mod figures;
+mod invitation;
 mod key;
 pub(crate) mod layout;
 mod table;

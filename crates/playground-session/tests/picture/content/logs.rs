@@ -30,6 +30,17 @@ fn count_text(session: &mut Session, still: &Still, text: &str) -> usize {
 }
 
 #[test]
+fn a_tray_says_that_it_is_a_log_while_it_has_room() {
+    let still = still(Still::SIZE, Lang::En);
+    assert_eq!(count_text(&mut after_start("", 90), &still, "log"), 5);
+
+    let writes: Vec<String> = (1..=9)
+        .map(|nth| format!("+50 ms: write y={nth} by c1 to S2"))
+        .collect();
+    assert_eq!(count_text(&mut after_start(&writes.join("\n"), 900), &still, "log"), 0);
+}
+
+#[test]
 fn trays_are_numbered_when_an_index_is_highlighted() {
     let mut session = after_start("", 300);
     assert_eq!(count_text(&mut session, &highlighting("S1"), "2"), 0);

@@ -34,6 +34,16 @@ fn mentions_majority(session: &mut Session) -> bool {
     texts(session).iter().any(|text| text.contains("majority"))
 }
 
+#[test]
+fn a_write_gets_a_tally_but_a_no_op_does_not() {
+    for ms in 10..100 {
+        let texts = texts(&mut after_start("", ms));
+        assert!(!texts.iter().any(|text| text.contains("cop")), "{ms} ms: {texts:?}");
+    }
+    assert!(!leader_shows_tally(&mut after_start("", 99)));
+    assert!(leader_shows_tally(&mut after_start("", 200)));
+}
+
 /// While a caption asks whether there is a majority, the picture must not give the answer away. At the next stop, it
 /// shows the answer.
 #[test]
