@@ -4,7 +4,6 @@
 //! The opening is an ordinary recording. The user's first command replaces whatever is still to come.
 
 use std::cell::RefCell;
-use std::collections::HashMap;
 use std::ops::Range;
 
 use raft_core::{Instant, NodeId};
@@ -22,16 +21,14 @@ const RESULT_US: u64 = 150_000;
 
 /// A cluster's opening. A cluster with zones or a workload has none, nor does one whose network is too bad for it.
 pub(crate) fn recording(config: &Config) -> Option<Recording> {
+    SEEDS.into_iter().find_map(|seed| with_seed(config, seed))
+}
+
+/// The opening with this seed, if S1 wins its first election with every vote.
+fn with_seed(config: &Config, seed: u64) -> Option<Recording> {
     if !config.zones.is_empty() || config.workload.is_some() {
         return None;
     }
-    let mut timeline = SEEDS.into_iter().find_map(|seed| uncontested_election(config, seed))?;
-    timeline.record(Command::put(ClientId(1), "x", "1").to(LEADER));
-    Some(timeline.recording().clone())
-}
-
-/// The history until it is time for the write, if S1 wins the first election with every vote.
-fn uncontested_election(config: &Config, seed: u64) -> Option<Timeline> {
     let mut timeline = Timeline::new(config.clone(), seed);
     let deadline = Instant(config.raft.election_timeout_us_max);
     while timeline.world().leader().is_none() {
@@ -45,7 +42,10 @@ fn uncontested_election(config: &Config, seed: u64) -> Option<Timeline> {
         .world()
         .running_nodes()
         .all(|node| node.current_term().0 == 1 && node.voted_for() == Some(LEADER));
-    is_unanimous.then_some(timeline)
+    is_unanimous.then(|| {
+        timeline.record(Command::put(ClientId(1), "x", "1").to(LEADER));
+        timeline.recording().clone()
+    })
 }
 
 /// Where playback starts, given the opening's timeline before its first step.
@@ -73,19 +73,19 @@ pub(crate) fn is_untouched(history: &Recording) -> bool {
 
 /// How many of a recording's commands are the opening's rather than the user's.
 pub(crate) fn given_commands(history: &Recording) -> usize {
-    // Cached, because making a recording simulates elections.
+    // The latest result is kept, because finding an opening simulates an election.
     thread_local! {
-        static OPENINGS: RefCell<HashMap<Config, Option<Recording>>> = RefCell::default();
+        static LATEST: RefCell<Option<(Config, u64, Option<Recording>)>> = const { RefCell::new(None) };
     }
     if !SEEDS.contains(&history.seed) || history.commands.is_empty() {
         return 0;
     }
-    OPENINGS.with_borrow_mut(|openings| {
-        let opening = openings.entry(history.config.clone()).or_insert_with_key(recording);
+    LATEST.with_borrow_mut(|latest| {
+        let Recording { config, seed, .. } = history;
+        latest.take_if(|known| (&known.0, &known.1) != (config, seed));
+        let (.., opening) = latest.get_or_insert_with(|| (config.clone(), *seed, with_seed(config, *seed)));
         match opening {
-            Some(opening) if opening.seed == history.seed && history.commands.starts_with(&opening.commands) => {
-                opening.commands.len()
-            }
+            Some(opening) if history.commands.starts_with(&opening.commands) => opening.commands.len(),
             _ => 0,
         }
     })
