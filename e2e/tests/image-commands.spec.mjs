@@ -61,6 +61,12 @@ test("a link or a button reaches an image by its ID, its file's name or its scri
   await expect(page).toHaveURL(/docs\.html$/);
 });
 
+test("a link opens the closed section that has its image", async ({ page }) => {
+  await openArticle(page, `${LINK}<details><summary>More</summary>${IMAGE}</details>`);
+  await click(page);
+  await expectCrashed(page, [1]);
+});
+
 test("a name can have dots, spaces, two hyphens and Chinese letters, in an inlined or an older image", async ({
   page,
 }) => {

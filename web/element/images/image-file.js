@@ -62,7 +62,7 @@ export function sourceIn(svg) {
  * The name of a script or its image: `a` for `a.raft`, `a.raft.svg` and `a.raft.D3jb.svg`. Other files have none.
  * @param {string} fileName Without its folder. macOS may have stored its accents as separate characters.
  */
-export const nameOfFile = (fileName) => /^(.+)\.raft/i.exec(fileName)?.[1].normalize();
+export const nameOfFile = (fileName) => /^(.+)\.raft(?![a-z])/i.exec(fileName)?.[1].normalize();
 
 /**
  * Reads an image's size from its file. In WebKit, an SVG image's `naturalWidth` is the width at which it is displayed.

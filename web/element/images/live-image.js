@@ -117,6 +117,9 @@ export class LiveImage {
 
   /** Scrolls to the figure and starts it. Resolves to its element, or to undefined if the figure is removed first. */
   async summon() {
+    // As for a link to any other part of the page.
+    let closed;
+    while ((closed = this.image.closest("details:not([open])"))) closed.setAttribute("open", "");
     // This also makes a lazy image load.
     if (!this.#isPlaced) this.image.scrollIntoView({ block: "nearest" });
     await this.#placedOrRemoved;
