@@ -87,15 +87,10 @@ async function largestDifference(images) {
   return one.reduce((largest, value, at) => Math.max(largest, Math.abs(value - other[at])), 0);
 }
 
-test("a poster and the direction of the page change no pixel @firefox", async ({ page }) => {
+test("the direction of the page changes no pixel @firefox", async ({ page }) => {
   const poster = await serveFigure(page);
-  const expected = await pixelsOf(await visit(page, figureHtml()));
-  await expectPixels(await visit(page, figureHtml(poster)), expected, "with a poster");
-  await expectPixels(
-    await visit(page, `<script>document.dir = "rtl"</script>${figureHtml(poster)}`),
-    expected,
-    "right to left",
-  );
+  const expected = await pixelsOf(await visit(page, figureHtml(poster)));
+  await expectPixels(await visit(page, `<script>document.dir = "rtl"</script>${figureHtml(poster)}`), expected);
 });
 
 for (const [file, pattern] of Object.entries({
@@ -106,7 +101,7 @@ for (const [file, pattern] of Object.entries({
 })) {
   test(`a slow ${file} file changes no pixel`, async ({ page }) => {
     const poster = await serveFigure(page);
-    const expected = await pixelsOf(await visit(page, figureHtml()));
+    const expected = await pixelsOf(await visit(page, figureHtml(poster)));
     const release = await holdRequests(page, pattern);
     const playground = await visit(page, figureHtml(poster));
 
@@ -147,7 +142,7 @@ const LATE_THEMES = {
 for (const [theme, style] of Object.entries({ dark: DARK, cream: CREAM })) {
   test(`a ${theme} theme that comes late changes no pixel`, async ({ page }) => {
     const poster = await serveFigure(page);
-    const expected = await pixelsOf(await visit(page, `<div style="${style}">${figureHtml()}</div>`));
+    const expected = await pixelsOf(await visit(page, `<div style="${style}">${figureHtml(poster)}</div>`));
     for (const [way, apply] of Object.entries(LATE_THEMES)) {
       const playground = await visit(page, figureHtml(poster));
       await playground.ready();
@@ -160,11 +155,12 @@ for (const [theme, style] of Object.entries({ dark: DARK, cream: CREAM })) {
 for (const kilobytes of [270, 1_990]) {
   test(`a script of ${kilobytes} KB, too long for a link, opens like a short one`, async ({ page }) => {
     const poster = await serveFigure(page);
-    const expected = await pixelsOf(await visit(page, figureHtml()));
+    const withoutPoster = await pixelsOf(await visit(page, figureHtml()));
+    const withPoster = await pixelsOf(await visit(page, figureHtml(poster)));
     await serveFigure(page, paddedScript(kilobytes));
-    await expectPixels(await visit(page, figureHtml()), expected, "without a poster");
+    await expectPixels(await visit(page, figureHtml()), withoutPoster, "without a poster");
     const playground = await visit(page, figureHtml(poster));
-    await expectPixels(playground, expected, "with a poster");
+    await expectPixels(playground, withPoster, "with a poster");
 
     await playground.hurry();
     await playground.button(t("examples.next")).click();

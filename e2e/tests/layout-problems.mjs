@@ -49,10 +49,10 @@ export async function layoutProblems(element) {
     else if (root.querySelector(".article")) parts.push({ selector: ".full", width: 12, height: 24 });
     else parts.push({ selector: ".tabs", width: 200, height: 24 });
 
-    // A figure, the simplest embed, has one main button instead of the playback controls.
+    // A figure, the simplest embed, has only a button to play or pause.
     if (findVisible(".as-figure").length > 0) {
       parts.push({ selector: ".actions", width: 120, height: 24 });
-      parts.push({ selector: ".buttons > .primary", width: 24, height: 24 });
+      parts.push({ selector: ".tools > button:first-child", width: 36, height: 36 });
     } else {
       parts.push({ selector: ".actions", width: 200, height: 24 });
       parts.push({ selector: ".play", width: 24, height: 24 });

@@ -5,7 +5,7 @@ import { expect, isolated as test, Playground } from "./playground.mjs";
 
 const EXAMPLE = "example=persist-before-acknowledge&step=2";
 
-const segments = (playground) => playground.host.locator(".line-bar > button");
+const segments = (playground) => playground.host.locator(".line-bar > *");
 
 async function expectWaitingAt(playground, index) {
   await expect(segments(playground).nth(index)).toHaveAttribute("aria-current", "step");
@@ -14,14 +14,13 @@ async function expectWaitingAt(playground, index) {
   await expect(playground.host.locator(".subtitle")).toHaveText(subtitle.text);
 }
 
-for (const [layout, file, width, height] of [
-  ["the page", "index.html#", 1366, 650],
-  ["a phone", "index.html#", 390, 664],
-  ["a figure", "embed.html?", 680, 600],
+for (const [layout, width, height] of [
+  ["the page", 1366, 650],
+  ["a phone", 390, 664],
 ]) {
   test(`Back, Next and the bar move by lines on ${layout}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const playground = await Playground.open(page, `${file}${EXAMPLE}`);
+    const playground = await Playground.open(page, `index.html#${EXAMPLE}`);
     await playground.button(t("examples.back")).click();
     await expectWaitingAt(playground, -1);
     await segments(playground).first().click();
@@ -34,6 +33,19 @@ for (const [layout, file, width, height] of [
     await expect.poll(() => playground.snapshot()).toMatchObject({ example: { step: 2 }, subtitle: null });
   });
 }
+
+test("in a figure, Back and Next move by lines, and the menu skips the rest", async ({ page }) => {
+  await page.setViewportSize({ width: 680, height: 600 });
+  const figure = await Playground.open(page, `embed.html?${EXAMPLE}`);
+  await figure.button(t("examples.back")).click();
+  await expectWaitingAt(figure, -1);
+  await figure.button(t("examples.back")).click();
+  await expectWaitingAt(figure, -2);
+  await figure.button(t("examples.next")).click();
+  await expectWaitingAt(figure, -1);
+  await figure.fromFigureMenu(t("examples.skip_step"));
+  await expect.poll(() => figure.snapshot()).toMatchObject({ example: { step: 2 }, subtitle: null });
+});
 
 test("a remote, the transcript and single events lead to lines", async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 970 });

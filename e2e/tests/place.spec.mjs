@@ -8,7 +8,6 @@ import { waitsOf, watchWaits } from "./waits.mjs";
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-const segments = (playground) => playground.host.locator(".line-bar > button");
 const lineOf = async (playground) => (await playground.snapshot()).subtitle?.text;
 
 /** From now on, the page's time passes only when the test lets it. `page.clock` must be installed. */
@@ -47,7 +46,7 @@ test.describe("on the first line of an --until", () => {
     const line = await lineOf(figure);
     await playUntilPaused(page, figure);
     expect(await figure.snapshot()).toMatchObject({ example: { step: 4 } });
-    await segments(figure).first().click();
+    await figure.fromFigureMenu(t("examples.replay_step"));
     await expect.poll(() => lineOf(figure)).toBe(line);
   });
 

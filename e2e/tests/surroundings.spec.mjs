@@ -33,7 +33,7 @@ isolated("printing shows the current moment, dark on white", async ({ page }) =>
   await expect(sheet).toBeVisible();
   await expect(first.host.locator(".playground")).toBeHidden();
   await expect(sheet).toContainText(t("ring.leader"));
-  await expect(sheet, "a mark from the canvas").toContainText(t("picture.committed_with", t("picture.entry", 1), 5));
+  await expect(sheet, "a mark from the canvas").toContainText(t("picture.log"));
   expect(timersIn(await sheet.innerHTML()), "a still with a leader is calm").toHaveLength(0);
   await expect(sheet.getByText("S1", { exact: true }).first()).toHaveCSS("fill", "rgb(26, 29, 36)");
 
