@@ -78,3 +78,19 @@ test("a plain embed has its key in the menu, unless `layers` names it", async ({
   await plain.fromFigureMenu(t("controls.signs"));
   await expect(plain.host.locator("#signs")).toBeVisible();
 });
+
+test("a read-only cluster cannot be started over", async ({ page }) => {
+  const [figure] = await openHost(page, elementHtml("readonly"));
+  await figure.figureMenuButton().click();
+  await expect(figure.button(t("controls.open_in_full"))).toBeVisible();
+  await expect(figure.button(t("examples.start_over"))).toHaveCount(0);
+});
+
+test("without controls, the ring stays in place when Start over appears", async ({ page }) => {
+  const [figure] = await openHost(page, elementHtml('show="ring"'));
+  const ring = () => figure.host.locator(".picture").boundingBox();
+  const before = await ring();
+  await figure.shape(3).click();
+  await expect(figure.button(t("examples.start_over"))).toBeVisible();
+  expect(await ring()).toEqual(before);
+});

@@ -38,7 +38,7 @@ for (const [theme, background] of Object.entries({ light: "rgb(255, 250, 230)", 
     await expect(figure.host).toHaveCSS("background-color", background);
 
     await figure.fromFigureMenu(t("examples.start_over"));
-    await expect(figure.button(t("examples.next"))).toHaveCSS("background-color", "rgb(0, 80, 200)");
+    await expect(figure.button(t("examples.next"))).toHaveCSS("background-color", /color\(srgb 0 0.31\d+ 0.78\d+\)/);
     for (const part of [figure.host.locator(".caption"), figure.button(t("examples.next"))]) {
       await expect(part).toHaveCSS("font-family", "serif");
     }

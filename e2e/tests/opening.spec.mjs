@@ -76,6 +76,13 @@ for (const [name, interfere] of Object.entries({
   });
 }
 
+test("without an opening, reset() keeps a pause", async ({ page }) => {
+  const figure = await openPaused(page, 'zones="2+1"');
+  await figure.call("reset");
+  await waitForFrames(page, 2);
+  expect((await figure.snapshot()).playing).toBe(false);
+});
+
 test("with reduced motion, the opening is over at once", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const [figure] = await openHost(page, embed());
@@ -108,6 +115,16 @@ test("the invitation waits for the opening, outlasts a write, and says once how 
   await figure.shape(2).click();
   await expect(figure.label(2)).toContainText(t("ring.crashed"));
   await expect(anyInvitation).toHaveCount(0);
+});
+
+test("after a crash by a command, the invitation says how to restart", async ({ page }) => {
+  const figure = await openPaused(page, 'seed="7" at="1 s"');
+  for (const command of ["--crash-leader", "--crash=3"]) {
+    await figure.call("reset");
+    await expect(figure.invitation()).toHaveText(t("examples.click_it_to_crash"));
+    await figure.call("command", command);
+    await expect(figure.invitation()).toHaveText(t("examples.click_it_to_restart"));
+  }
 });
 
 test("a figure invites a click at its last step", async ({ page }) => {

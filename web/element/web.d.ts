@@ -101,7 +101,7 @@ export class Playground {
   stop(): void;
   play(): void;
   resume(): void;
-  startOpening(): void;
+  startOpening(): boolean;
   pause(): void;
   step(): void;
   /** The group of each server, or -1 for an isolated server. */
@@ -134,7 +134,7 @@ export class Playground {
   /** Answers the `examples` notice. */
   examplesArrived(lang: string, file: Uint8Array | undefined): void;
   /** Gives up the example, trace or recording that is still loading. */
-  cancelOpening(): void;
+  cancelLoading(): void;
   openExample(target: Target): void;
   /** Plays a scenario as an example. `text` is undefined if the link was corrupt. */
   playScenario(text: string | undefined, target: Target): void;

@@ -92,13 +92,13 @@ crate::texts! {
     // The row below a figure.
     click_to_crash = "Click a server to crash it", "点击节点，让它宕机";
     tap_to_crash = "Tap a server to crash it", "轻点节点，让它宕机";
-    click_to_restart = "Click a server to crash or restart it", "点击节点，让它宕机或重启";
-    tap_to_restart = "Tap to crash or restart", "轻点节点，让它宕机或重启";
+    click_to_crash_or_restart = "Click a server to crash or restart it", "点击节点，让它宕机或重启";
+    tap_to_crash_or_restart = "Tap to crash or restart", "轻点节点，让它宕机或重启";
     click_server_to_restart(server) = "Click {server:name} to restart it", "点击 {server:name}，让它重启";
     tap_server_to_restart(server) = "Tap {server:name} to restart it", "轻点 {server:name}，让它重启";
     // The label that points at a server.
-    click_it_to_crash = "Click to crash", "点击使其宕机";
-    tap_it_to_crash = "Tap to crash", "轻点使其宕机";
+    click_it_to_crash = "Click to crash", "点击让它宕机";
+    tap_it_to_crash = "Tap to crash", "轻点让它宕机";
     click_it_to_restart = "Click to restart", "点击重启";
     tap_it_to_restart = "Tap to restart", "轻点重启";
     start_over = "Start over", "重新开始";

@@ -110,16 +110,13 @@ export class Opener {
     const code = wanted.code ?? element.getAttribute("state");
     const seed = element.getAttribute("seed") ?? "";
     const isValid = code ? playground.change("state", code) : playground.change("seed", seed);
-    if (playsOpening(element)) {
-      playground.startOpening();
-      this.#autoplay();
-    }
+    if (playsOpening(element) && playground.startOpening()) this.#autoplay();
     this.onSettled(isValid ? "recording" : undefined);
   }
 
   /** Gives up whatever is still loading, because an API call or a link is about to replace the cluster. */
   cancel() {
-    this.#instance.playground?.cancelOpening();
+    this.#instance.playground?.cancelLoading();
     this.abandon();
   }
 

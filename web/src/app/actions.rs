@@ -48,7 +48,7 @@ impl App {
 
         self.act(action);
         if is_intervention {
-            self.note_crash(&self.drawing.scene);
+            self.note_crash();
         }
         if plays_to_stop && prefers_reduced_motion() && self.session.get_mut().is_playing() {
             self.act(Action::SkipToStop);

@@ -48,7 +48,7 @@ impl App {
                 }
             }
             examples::Msg::Play(Some(scenario), position) => {
-                self.cancel_opening();
+                self.cancel_loading();
                 self.examples.remember_scenario(scenario.clone(), self.ui.locale.lang);
                 self.play_scenario(ctx, scenario, Some(position));
             }
@@ -60,7 +60,7 @@ impl App {
             examples::Msg::Open(id, position) => {
                 // Pause the old cluster while the examples load.
                 self.session.get_mut().update(Action::Pause);
-                self.cancel_opening();
+                self.cancel_loading();
                 self.examples.open_when_loaded(id, position);
             }
         }

@@ -190,7 +190,7 @@ impl App {
             Msg::Editor(msg) => self.update_editor(ctx, msg),
             Msg::OpenFile(file) => spawn_local(files::identify(file, self.job.begin(ctx.link()))),
             Msg::ReadTrace(source) => {
-                self.cancel_opening();
+                self.cancel_loading();
                 spawn_local(traces::read(source, self.job.begin(ctx.link())));
             }
             Msg::TraceOpened(player) => self.on_trace_opened(script, player),

@@ -210,7 +210,7 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
         let needs_render = self.handle_message(ctx, msg);
-        if !self.is_opening() {
+        if !self.is_loading() {
             self.loading_visit = None;
         }
         if needs_render {
@@ -337,17 +337,20 @@ impl App {
         self.act(action);
         if changes_cluster {
             self.session.borrow_mut().forget_episode();
+            self.note_crash();
         }
     }
 
-    /// Gives a new cluster the opening, or only its result if the reader prefers reduced motion.
-    pub(crate) fn start_opening(&self) {
-        self.plays_opening.set(true);
+    /// Gives a new cluster the opening, or only its result if the reader prefers reduced motion. Returns whether
+    /// the cluster has one.
+    pub(crate) fn start_opening(&self) -> bool {
         let mut session = self.session.borrow_mut();
         session.start_opening();
+        self.plays_opening.set(session.is_opening_under_way());
         if reader::prefers_reduced_motion() {
             session.finish_opening();
         }
+        self.plays_opening.get()
     }
 
     /// Must be called before the script seeks.
@@ -358,20 +361,20 @@ impl App {
     }
 
     /// Whether requested content is still being loaded or replayed.
-    fn is_opening(&self) -> bool {
+    fn is_loading(&self) -> bool {
         self.job.is_running() || self.examples.has_pending()
     }
 
     /// Cancels what is loading because the user has chosen something else, and tells the script to stop waiting for it.
     fn abandon_opening(&self, script: &ElementScript) {
-        if self.is_opening() {
+        if self.is_loading() {
             script.notify("abandoned", &());
         }
-        self.cancel_opening();
+        self.cancel_loading();
     }
 
     /// Gives up whatever is still loading, so that the latest request wins instead of the slowest.
-    pub(crate) fn cancel_opening(&self) {
+    pub(crate) fn cancel_loading(&self) {
         self.job.cancel();
         self.examples.cancel_pending();
     }
@@ -386,7 +389,7 @@ impl App {
 
     /// Opens the history that a code describes. If `scope` is given, a long history is replayed as a job.
     pub(crate) fn open(&self, code: &str, scope: Option<&Scope<App>>) -> links::OpenedLink {
-        self.cancel_opening();
+        self.cancel_loading();
         self.address.is_overridden.set(true);
         let runner = scope.map(|scope| self.job.begin(scope));
         let opened = links::open(&mut self.session.borrow_mut(), code, runner);

@@ -25,10 +25,13 @@ impl App {
             return Err(problems::not_in_a_trace(text));
         }
         match kind {
-            "do" => session.perform(phrase).map(|()| true),
-            "do-and-play" => {
+            "do" | "do-and-play" => {
                 session.perform(phrase)?;
-                session.update(Action::Resume);
+                if kind == "do-and-play" {
+                    session.update(Action::Resume);
+                }
+                drop(session);
+                self.note_crash();
                 Ok(true)
             }
             "until" => session.stop_when(phrase).map(|()| true),

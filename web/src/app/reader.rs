@@ -60,14 +60,14 @@ impl App {
         scene.trace.is_none() && !is_puzzle && !prefers_reduced_motion()
     }
 
-    /// Records the first crash that the reader causes. `before` is the scene from before their intervention.
-    pub(super) fn note_crash(&self, before: &Scene) {
+    /// Records the first crash that a click, a command or a call causes. Must be called before its result is drawn.
+    pub(super) fn note_crash(&self) {
         let reader = self.reader.get();
-        let after = self.player().scene();
-        let mut down = after.situation.down.iter();
-        if reader.invitation == Invitation::Crash
-            && let Some(&server) = down.find(|server| !before.situation.down.contains(server))
-        {
+        if reader.invitation != Invitation::Crash {
+            return;
+        }
+        let was_up = |server: &&u64| !self.drawing.scene.situation.down.contains(server);
+        if let Some(&server) = self.player().scene().situation.down.iter().find(was_up) {
             let invitation = Invitation::Restart(server);
             self.reader.set(Reader { invitation, ..reader });
         }

@@ -21,11 +21,13 @@ impl Playground {
         self.send(Msg::Play);
     }
 
-    /// Gives a cluster that has just been started the opening: an uncontested election and one write.
+    /// Gives a cluster that has just been started the opening: an uncontested election and one write. Returns whether
+    /// the cluster has one.
     #[wasm_bindgen(js_name = startOpening)]
-    pub fn start_opening(&self) {
-        self.with_app(App::start_opening);
+    pub fn start_opening(&self) -> bool {
+        let has_opening = self.with_app(App::start_opening);
         self.send(Msg::Refresh);
+        has_opening == Some(true)
     }
 
     /// Pauses playback.

@@ -74,9 +74,9 @@ impl Playground {
     }
 
     /// Gives up the example, trace or recording that is still loading.
-    #[wasm_bindgen(js_name = cancelOpening)]
-    pub fn cancel_opening(&self) {
-        self.with_app(App::cancel_opening);
+    #[wasm_bindgen(js_name = cancelLoading)]
+    pub fn cancel_loading(&self) {
+        self.with_app(App::cancel_loading);
     }
 
     /// Shows why the script could not load the requested file.

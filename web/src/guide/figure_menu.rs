@@ -21,6 +21,7 @@ pub(crate) struct Props {
     pub(crate) stops: Option<OpenExample>,
     pub(crate) lines: Option<Lines>,
     pub(crate) has_ring: bool,
+    pub(crate) is_readonly: bool,
     pub(crate) ui: Ui,
 }
 
@@ -41,7 +42,9 @@ pub(crate) fn view(props: &Props) -> Html {
             if let Some(shown) = props.picture { { views(shown, ui) } }
             <ul>
                 if let Some((name, _, action)) = skip_or_replay { <li>{ item(&name, action.into(), None, ui) }</li> }
-                <li part={start_over_part}>{ item(&words::start_over(), start_over, None, ui) }</li>
+                if stops.is_some() || !props.is_readonly {
+                    <li part={start_over_part}>{ item(&words::start_over(), start_over, None, ui) }</li>
+                }
                 if props.has_ring {
                     <li>
                         <button popovertarget="signs" onclick={open_legend}>

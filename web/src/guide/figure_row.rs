@@ -83,7 +83,7 @@ impl Prompt {
                 words::click_server_to_restart(server),
                 words::tap_server_to_restart(server),
             ],
-            Prompt::CrashOrRestart => [words::click_to_restart(), words::tap_to_restart()],
+            Prompt::CrashOrRestart => [words::click_to_crash_or_restart(), words::tap_to_crash_or_restart()],
         };
         html! {
             <>

@@ -165,6 +165,7 @@ fn control_row(page: &Page) -> Option<Part> {
         stops: open.filter(|_| has_stops(page)).cloned(),
         lines: lines.clone(),
         has_ring: page.appearance.pictures().has(PartSet::RING),
+        is_readonly: page.appearance.is_readonly,
         ui: page.ui.clone(),
     };
     let props = figure_row::Props {
@@ -242,7 +243,8 @@ fn prompt(page: &Page) -> Prompt {
         return Prompt::Nothing;
     }
     let invitation = invitation::prompt(page);
-    let awaits_first_crash = invitation == Prompt::Crash && show.has(PartSet::CONTROLS);
+    let awaits_first_crash =
+        matches!(invitation, Prompt::Crash | Prompt::CrashOrRestart) && show.has(PartSet::CONTROLS);
     if page.has_acted && !show.has_captions() && !awaits_first_crash {
         Prompt::News {
             text: narration(scene, appearance.layers).main,

@@ -20,7 +20,7 @@ pub(super) fn prompt(page: &Page) -> Prompt {
     }
     match due(page) {
         _ if label_props(page).is_some() => Prompt::Nothing,
-        Invitation::Crash => Prompt::Crash,
+        Invitation::Crash => Prompt::invitation(page.scene),
         Invitation::Restart(server) => Prompt::Restart(server),
         Invitation::Nothing => Prompt::Nothing,
     }
