@@ -4,7 +4,7 @@
 use playground_model::Scene;
 
 use super::network::BAR_HALF_LENGTH;
-use super::{Clock, Label, Picture};
+use super::{Clock, Label, Mark, Picture};
 use crate::layout::{Barriers, Font, Point, Rect};
 
 /// The label's size and weight. Its family is the host page's, so it is measured for any font.
@@ -44,6 +44,8 @@ impl Picture {
         };
         let barriers = Barriers::new(ring, &scene.links);
         let mut taken: Vec<Rect> = self.cut_labels(&barriers).iter().map(Label::bounds).collect();
+        // An overwritten entry drops out of its tray.
+        taken.extend(self.label_marks(scene, clock).iter().filter_map(Mark::bounds));
         if scene.staging.close_up().is_some() {
             taken.extend(self.close_up(scene, clock).map(|close_up| close_up.area));
         }
