@@ -70,7 +70,7 @@ impl Judge {
     /// Runs each check that still has unproven conditions on mutants of its last true claim.
     pub(super) fn plant_faults(&mut self, oracle: &Oracle) {
         /// Enough that a situation which occurs only once is likely to get the mutant that it needs.
-        const MUTANTS_PER_CHECK: usize = 32;
+        const MUTANTS_PER_CHECK: usize = 128;
         for tracked in self.checks.values_mut().filter(|tracked| !tracked.unproven.is_empty()) {
             let claim = tracked.last_claim.as_ref().expect("conditions are known from a claim");
             for _ in 0..MUTANTS_PER_CHECK {
