@@ -61,6 +61,19 @@ test("a link or a button reaches an image by its ID, its file's name or its scri
   await expect(page).toHaveURL(/docs\.html$/);
 });
 
+test("a link brings its figure clear of a sticky header, and says that it is loading", async ({ page }) => {
+  const release = await holdRequests(page, "**/*.wasm");
+  await openArticle(page, `<header style="position: sticky; top: 0; height: 64px"></header>${IMAGE}${GAP}${LINK}`);
+  await click(page);
+  const figure = page.locator(".raft-figure");
+  const note = () => figure.evaluate((box) => getComputedStyle(box, "::after").content);
+  await expect.poll(note).toContain(t("loading.loading"));
+  release();
+  await expectCrashed(page, [1]);
+  expect(await note()).toBe("none");
+  expect((await figure.boundingBox()).y).toBeGreaterThanOrEqual(64);
+});
+
 test("a link opens the closed section that has its image", async ({ page }) => {
   await openArticle(page, `${LINK}<details><summary>More</summary>${IMAGE}</details>`);
   await click(page);

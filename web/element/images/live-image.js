@@ -128,7 +128,9 @@ export class LiveImage {
     this.#box.scrollIntoView({ block: "nearest" });
     // Asking for `ready` starts the element even if the reader scrolls away. `start` reports a failure.
     this.#element.ready.catch(() => {});
+    this.#box.dataset.note = wordsOf(this.#element.lang || navigator.language, loadingTexts)("loading");
     await this.#liveOrRemoved;
+    delete this.#box.dataset.note;
     if (this.#isRemoved) return undefined;
 
     this.#showSteps();
