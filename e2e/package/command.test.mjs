@@ -341,6 +341,58 @@ test("--check's advice for a missing image keeps an image that was drawn with ot
   assert.equal(read("dark.raft.svg"), dark);
 });
 
+test("an image of another step is out of date if the script names its step", () => {
+  const withoutImageLine = script.replace(/^image:.*\n/m, "");
+  for (const [imageLine, status] of [
+    ["", 0],
+    ["image: step 1\n", 1],
+  ]) {
+    write("learner.raft", withoutImageLine.replace("title:", `${imageLine}title:`));
+    render("--step", "2", "-o", "learner.raft.svg");
+
+    const check = runCli("render", ".", "--check");
+
+    assert.equal(check.status, status, imageLine);
+    assert.equal(/is out of date/.test(check.stderr), status === 1, check.stderr);
+  }
+  runCli("render", ".");
+  assert.equal(sourceIn(read("learner.raft.svg")).step, 1);
+});
+
+test(
+  "the advised commands work in a shell, whatever the file is called",
+  { skip: process.platform === "win32" },
+  () => {
+    for (const name of ["cost $5.raft", 'it\'s `id` "a"!.raft', "-a.raft", "*.raft"]) {
+      write(name, script);
+      runCli("render", ".", "--theme", "dark");
+      const [, advice] = /“raft-playground (.*)”/.exec(runCli("render", `./${name}`, "--check").stderr);
+
+      const env = { ...process.env, NODE: process.execPath, CLI };
+      assert.equal(spawnSync("sh", ["-c", `"$NODE" "$CLI" ${advice}`], { cwd, env }).status, 0, advice);
+    }
+  },
+);
+
+test("a script that passes by accident fails, but its stored image still converts", () => {
+  write("learner.raft", script);
+  render("-o", "good.raft.svg");
+  const flaw = "then: expect S9 never crashed";
+  write("learner.raft", `${script}\n${flaw}`);
+  for (const { status, stderr } of [render(), runCli("render", "."), runCli("render", ".", "--check")]) {
+    assert.match(stderr, /line \d+: there is no S9/);
+    assert.equal(status, 1);
+  }
+
+  const good = read("good.raft.svg");
+  const { script: stored } = sourceIn(good);
+  const ending = JSON.stringify(stored).slice(-12, -1);
+  write("old.raft.svg", good.replaceAll(ending, `${ending}\\n${flaw}`));
+  const converted = runCli("render", "old.raft.svg", "-o", "new.svg");
+  assert.match(converted.stderr, /Warning for line \d+: there is no S9/);
+  assert.equal(converted.status, 0);
+});
+
 test("a warning goes to standard error, with the servers' names, and not into the image", () => {
   const logs = "log of S1: 3\nlog of S2: 3 3 4\nlog of S3: 3 3 5";
   write("learner.raft", `title: t\nservers: 3\nnames: a, b, c\n${logs}\nat 0 ms: say: Look.`);

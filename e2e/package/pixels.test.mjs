@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, test } from "node:test";
@@ -83,22 +83,35 @@ test("a PNG has the fitted labels, and is drawn at its width rather than enlarge
 });
 
 for (const output of ["a.png", "a.gif"]) {
-  test(`missing glyphs are named, and ${output} is drawn again until it has them`, ON_LINUX, () => {
+  test(`missing glyphs fail both drawing and checking ${output}, and are named`, ON_LINUX, () => {
     installSharp();
-    // Unicode has not assigned the last two, so no font has them. The square only looks like a missing glyph.
-    writeScript("ü □ \u0378 \u{5abcd}");
     const draw = (...flags) => render("-o", output, "--width", "320", ...flags);
-    const first = draw();
-    assert.match(first.stderr, /^a\.raft: Warning: .* draw . \(U\+0378\), . \(U\+5ABCD\)\./u);
-    assert.equal(first.status, 0);
-    assert.match(draw().stdout, /^Wrote/);
+    writeScript("ü □");
+    assert.equal(draw().status, 0, "the square only looks like a missing glyph");
+    const good = readFileSync(join(cwd, output));
 
-    rmSync(join(cwd, "node_modules"), { recursive: true });
-    const check = draw("--check");
-    assert.match(check.stderr, /drawn without a font/);
-    assert.equal(check.status, 0);
+    // Unicode has not assigned the last two, so no font has them.
+    writeScript("ü □ \u0378 \u{5abcd}");
+    for (const { status, stderr } of [draw(), draw("--check")]) {
+      assert.match(stderr, /^a\.raft: No installed font can draw . \(U\+0378\), . \(U\+5ABCD\)\./mu);
+      assert.equal(status, 1);
+    }
+    assert.deepEqual(readFileSync(join(cwd, output)), good);
   });
 }
+
+test("--check fails a file that an earlier release has drawn with missing glyphs", () => {
+  installSharp();
+  writeScript(NOTE);
+  render("-o", "a.png");
+  const [stamp] = /raft-playground frames \w+/.exec(readFileSync(join(cwd, "a.png"), "latin1"));
+  rmSync(join(cwd, "node_modules"), { recursive: true });
+  assert.equal(render("-o", "a.png", "--check").status, 0);
+
+  appendFileSync(join(cwd, "a.png"), `${stamp} with missing glyphs`);
+
+  assert.equal(render("-o", "a.png", "--check").status, 1);
+});
 
 test("a project that pins sharp 0.32 installs the package and draws SVG, but no PNG", () => {
   const tarball = pack(cwd);

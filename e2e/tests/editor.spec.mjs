@@ -124,7 +124,7 @@ test("a cluster becomes a script with the same history, and no draft is lost", a
   await expect(text).toContainText("half a thought");
 });
 
-test("the editor says when a script without a version owes its success to an older behavior", async ({ page }) => {
+test("the editor fails a script without a version that passes only in a retry", async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   const playground = await Playground.open(page, "index.html#example=split-vote&step=1");
   const { editor, text, status } = locateEditorParts(playground);
@@ -141,12 +141,37 @@ when S1 has all matched: isolate S1; write x=1 to S1
 when S1 lost its quorum
 +20 ms: expect c1 was never refused by S1`,
   );
-  await expect(note).toContainText(t("problems.passes_with_older_behavior", ANY));
+  await expect(status).toContainText(t("editor.in_line", 6, t("failures.passes_only_in_retry", ANY)));
+  await expect(note).toBeHidden();
 
   await text.press("ControlOrMeta+Home");
   await page.keyboard.insertText("version: 2\n");
   await expect(status).toContainText(t("editor.in_line", 7, t("failures.not_true", ANY)));
   await expect(note).toBeHidden();
+});
+
+test("like the editor, Share saves no image of a script that fails", async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  const playground = await Playground.open(page, "index.html#example=split-vote&step=1");
+  const { text, status } = locateEditorParts(playground);
+  const dialog = playground.host.getByRole("dialog");
+  await playground.button(t("examples.edit")).click();
+
+  for (const [claim, verdict, passes] of [
+    ["S2 leads", t("failures.not_true", ANY), false],
+    ["S9 never crashed", t("failures.server_is_missing", 9), false],
+    ["S1 leads", t("editor.works"), true],
+  ]) {
+    await replaceText(text, `version: 2\ntitle: T\nleader: S1\nthen: expect ${claim}; say: Look.`);
+    await expect(status).toContainText(verdict);
+
+    await playground.fromHeader(t("share.share"));
+    await playground.host.getByRole("button", { name: t("share.element") }).click();
+
+    await expect(dialog.getByRole("button", { name: t("clip.save_image") })).toBeEnabled({ enabled: passes });
+    if (!passes) await expect(dialog.getByRole("status")).toContainText(verdict);
+    await page.keyboard.press("Escape");
+  }
 });
 
 test("without the editor, a script's warning goes to the console and not to the reader", async ({ page, watch }) => {

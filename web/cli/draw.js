@@ -24,6 +24,8 @@ const languages = new Set();
  * A file that is planned. Pixels take long to draw, so a GIF or a PNG is drawn only when `content` is called.
  * @typedef {object} Drawing
  * @property {"svg" | "png" | "gif"} format
+ * @property {boolean} hasImageLine Whether the script says what its image shows.
+ * @property {string[]} [frames] If the file has pixels, the SVG images that they are drawn from.
  * @property {(old: Buffer) => boolean} matches Whether an existing file shows the same.
  * @property {() => Promise<string | Uint8Array>} content
  * @property {{ svg: string, alternative: string }} [poster] If the file is an SVG image of one step.
@@ -34,9 +36,9 @@ const languages = new Set();
  * `quiet` leaves out the warnings. `shownStep` is the step of the image from which the script was taken.
  * `storedName` goes into an SVG image, for the page's links and buttons.
  * @typedef {import("./command-line.js").Flags
- *   & { quiet?: boolean, shownStep?: number | "strip", storedName?: string }} Options
+ *   & { quiet?: boolean, isFromImage?: boolean, shownStep?: number | "strip", storedName?: string }} Options
  */
-/** @typedef {{ name: string, width?: number, check?: boolean, warn: (text: string) => void }} Job */
+/** @typedef {{ name: string, width?: number, hasImageLine: boolean }} Job */
 
 /** @param {string} file */
 export const scriptName = (file) => (file === STDIO_PATH ? words("standard_input") : file);
@@ -65,6 +67,7 @@ export async function draw(file, output, flags) {
   return drawScript(source.script, name, output, {
     ...flags,
     lang: flags.lang ?? source.lang,
+    isFromImage: true,
     shownStep: source.step,
     storedName: source.name ?? storedName,
   });
@@ -76,7 +79,6 @@ async function drawScript(script, name, output, flags) {
   const warn = (/** @type {string} */ text) => {
     if (!flags.quiet) console.error(`${name}: ${text}`);
   };
-  const job = { name, width, check: flags.check, warn };
 
   // By default, an SVG image that is not a `.raft.svg` is light and in English. Pixels cannot follow a site's theme.
   const named = output === undefined ? undefined : formatOf(output);
@@ -86,7 +88,8 @@ async function drawScript(script, name, output, flags) {
   const image = new ScriptImage(await programWithTexts(lang), script, appearance, words);
   let hasCrashed = false;
   try {
-    const { failure, note } = image.play();
+    // A stored image is converted as its readers see it.
+    const { failure, note } = image.play(flags.isFromImage ? "reader" : "author");
     const hasChoice = flags.strip || flags.step !== undefined;
     const { shownStep } = flags;
     const format = named ?? (image.asksForClip && !hasChoice && shownStep === undefined ? "gif" : "svg");
@@ -97,6 +100,7 @@ async function drawScript(script, name, output, flags) {
     if (note) warn(note);
     if (failure) throw new Error(failure);
     const choice = hasChoice || shownStep === undefined ? flags : image.choiceOf(shownStep);
+    const job = { name, width, hasImageLine: image.outline.asked !== null };
     if (format !== "gif") return await stillDrawing(image.draw(choice, flags.storedName), format, job);
     if (image.outline.show === "sequence") warn(words("clip_of_sequence"));
     return await clipDrawing(image.reel({ step: flags.step, width }), job);
@@ -111,20 +115,20 @@ async function drawScript(script, name, output, flags) {
 }
 
 /** @type {(drawn: ReturnType<ScriptImage["draw"]>, format: "svg" | "png", job: Job) => Promise<Drawing>} */
-async function stillDrawing({ svg, picture, alternative, step }, format, { name, width, check, warn }) {
+async function stillDrawing({ svg, picture, alternative, step }, format, { name, width, hasImageLine }) {
   if (format === "png") {
     const stamp = await stampOf([picture, String(width ?? "")]);
     return {
       format,
-      matches: (old) => hasStamp(old, stamp, { check, warn }),
-      content: () =>
-        drawPNG(picture, { stamp, width, warn }).catch((reason) => {
-          throw reason instanceof RangeError ? new Refusal(`${name}: ${reason.message}`) : reason;
-        }),
+      hasImageLine,
+      frames: [picture],
+      matches: (old) => hasStamp(old, stamp),
+      content: () => drawPNG(picture, { name, stamp, width }),
     };
   }
   return {
     format,
+    hasImageLine,
     // Ignore the final newline, which Git may have converted.
     matches: (old) => old.toString().trimEnd() === svg.trimEnd(),
     content: async () => svg,
@@ -133,7 +137,7 @@ async function stillDrawing({ svg, picture, alternative, step }, format, { name,
 }
 
 /** @type {(reel: import("../clips/reel.js").Reel, job: Job) => Promise<Drawing>} */
-async function clipDrawing(reel, { name, check, warn }) {
+async function clipDrawing(reel, { name, hasImageLine }) {
   const comment = await reel.stamp();
   /** @param {string} text */
   const showStatus = (text) => {
@@ -146,9 +150,11 @@ async function clipDrawing(reel, { name, check, warn }) {
   const onProgress = (/** @type {number} */ share) => showStatus(words("drawing", Math.floor(100 * share), name));
   return {
     format: "gif",
-    matches: (old) => hasStamp(old, comment, { check, warn }),
+    hasImageLine,
+    frames: reel.frames,
+    matches: (old) => hasStamp(old, comment),
     delays: reel.delays,
-    content: () => drawGIF(reel, { comment, onProgress, warn }).finally(() => showStatus("")),
+    content: () => drawGIF(reel, { name, comment, onProgress }).finally(() => showStatus("")),
   };
 }
 

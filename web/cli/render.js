@@ -9,7 +9,9 @@ import { sourceIn } from "../element/images/image-file.js";
 import { STDIO_PATH, formatOf, wrongUsage } from "./command-line.js";
 import { draw, scriptName } from "./draw.js";
 import { contentOf, filesUnder, linkTarget, replaceFile, statusOf } from "./files.js";
+import { missingGlyphsIn } from "./pixels.js";
 import { FAILED, Refusal, asRefusal, report } from "./refusal.js";
+import { quoted } from "./shell.js";
 import { findVariant, possibleLooks } from "./variants.js";
 import { words } from "./words.js";
 
@@ -152,13 +154,13 @@ async function updateImage(script, flags) {
     if (isCurrent(output, drawing)) return leftover ? "failed" : "current";
     if (scriptDecides(flags) && statusOf(output)) {
       const { theme, lang, width } = flags;
-      const otherStep = await findVariant(script, output, [{ theme, lang, width }]);
+      const otherStep = await findVariant(script, output, [{ theme, lang, width }], true);
       if (otherStep.isCurrent) {
         console.log(words("kept", output, argumentsFor(otherStep.advised).join(" ")));
         return leftover ? "failed" : "current";
       }
     }
-    if (flags.check) return await reportMismatch(script, output, flags);
+    if (flags.check) return await reportMismatch(script, output, drawing, flags);
     await write(output, drawing);
     return leftover ? "failed" : "written";
   } catch (reason) {
@@ -171,15 +173,18 @@ async function updateImage(script, flags) {
 /**
  * Says why an image fails `--check`. One that was only drawn with other options is not stale, so that nobody is
  * advised to overwrite it.
- * @type {(script: string, output: string, flags: Flags) => Promise<Outcome>}
+ * @type {(script: string, output: string, drawing: Drawing, flags: Flags) => Promise<Outcome>}
  */
-async function reportMismatch(script, output, flags) {
-  const variant = statusOf(output) && (await findVariant(script, output, possibleLooks(output, flags)));
+async function reportMismatch(script, output, { frames }, flags) {
+  const looks = possibleLooks(output, flags);
+  const variant = statusOf(output) && (await findVariant(script, output, looks, scriptDecides(flags)));
   if (variant?.isCurrent) {
     report(new Refusal(words("other_options", output, `${commandFor(script, output, variant.advised)} --check`)));
     return "other-options";
   }
   report(new Refusal(words(variant ? "stale" : "missing", output)));
+  const missingGlyphs = frames && (await missingGlyphsIn(frames));
+  if (missingGlyphs) console.error(`${script}: ${missingGlyphs}`);
   const { theme, lang } = flags;
   const width = formatOf(output) === "svg" ? undefined : flags.width;
   return { command: commandFor(script, output, { theme, lang, width }) };
@@ -205,9 +210,6 @@ async function staleLeftover(script, { format }, flags) {
 /** @type {(script: string, output: string, flags: Flags) => string} */
 const commandFor = (script, output, flags) =>
   ["raft-playground render", quoted(script), "-o", quoted(output), ...argumentsFor(flags)].join(" ");
-
-/** @param {string} path */
-const quoted = (path) => (/[\s&()';]/.test(path) ? `"${path}"` : path);
 
 /** @type {(flags: Flags) => string[]} */
 const argumentsFor = (flags) =>

@@ -12,19 +12,22 @@ const GIF_WIDTH_OFFSET = 6;
 const PNG_WIDTH_OFFSET = 16;
 
 /**
- * Tries the script's own choice, and then the steps that the image could show.
+ * Tries the script's own choice, and then the steps that the image could show. An `image:` line rules those steps out
+ * for the script's own image.
  * @param {string} script
  * @param {string} path An existing image.
  * @param {Flags[]} looks The other options to try. The first are the ones to advise.
+ * @param {boolean} [isOwnImage] Whether the path is where `render` puts the script's image without being told.
  * @returns {Promise<{ isCurrent: boolean, advised: Flags }>} `advised` keeps a still's step if the story still has it.
  */
-export async function findVariant(script, path, looks) {
+export async function findVariant(script, path, looks, isOwnImage = false) {
   const old = contentOf(path) ?? Buffer.alloc(0);
   let [advised] = looks;
   for (const look of looks) {
     for await (const { options, drawing } of drawingsOf(script, path, look, old)) {
       if (drawing.matches(old)) return { isCurrent: true, advised: options };
       if (look === looks[0] && drawing.format !== "gif") advised = options;
+      if (isOwnImage && drawing.hasImageLine) break;
     }
   }
   return { isCurrent: false, advised };
@@ -39,7 +42,7 @@ export async function findVariant(script, path, looks) {
 async function* drawingsOf(script, path, look, old) {
   /** @param {Flags} options */
   const tryDrawing = (options) =>
-    draw(script, path, { ...options, check: true, quiet: true }).then(
+    draw(script, path, { ...options, quiet: true }).then(
       (drawing) => ({ options, drawing }),
       (reason) => {
         // The story may have lost that step, or become too long for a clip.

@@ -203,15 +203,20 @@ export class FigureContent {
     const options = { theme: "auto", lang: lang.replace("zh-CN", "zh") };
     const scriptImage = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
     try {
-      scriptImage.play();
+      const { failure } = scriptImage.play(image.audience);
       const { svg, alternative } = scriptImage.draw();
       // A generated script has no captions, so only its strip, which lists the events, describes itself.
       const isStrip = hasAllSteps && show !== "sequence";
       const altText = this.#embedding.attributes.state && !isStrip ? this.#opening.caption : alternative;
       const fragment = new URL(this.#embedding.link).hash.slice(1);
       const name = fileName(fragment, svg, "raft.svg", "figure");
-      this.#file = { name, svg };
-      this.#codeField.value = markdown(altText, name, "");
+      // Like `render` and the editor, the dialog saves no image of a script that fails.
+      if (failure) {
+        this.#showStatus(failure);
+      } else {
+        this.#file = { name, svg };
+        this.#codeField.value = markdown(altText, name, "");
+      }
       this.#imagePreview.canvas.ariaLabel = altText || this.#words("preview");
       this.#imagePreview.canvas.hidden = false;
       this.#imagePreview.show(svg);

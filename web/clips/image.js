@@ -48,9 +48,12 @@ export class ScriptImage {
     });
   }
 
-  /** Throws if the script cannot be played. Returns its first failure, and a note with its warnings. */
-  play() {
-    return { failure: this.#figure.play(this.#script), note: this.#figure.note() };
+  /**
+   * Throws if the script cannot be played. Returns its first failure, and a note with its warnings.
+   * @param {"author" | "reader"} audience A line that has not run or has passed by accident fails only for the author.
+   */
+  play(audience) {
+    return { failure: this.#figure.play(this.#script, audience === "author"), note: this.#figure.note() };
   }
 
   /**
@@ -58,7 +61,7 @@ export class ScriptImage {
    * @param {import("../element/web.js").Playground} playground
    */
   takeDraft(playground) {
-    if (!playground.lendDraft(this.#script, this.#figure)) this.play();
+    if (!playground.lendDraft(this.#script, this.#figure)) this.play("author");
   }
 
   get exceedsLimit() {

@@ -29,7 +29,7 @@ export class Grader {
   /** Whether every part of the link can be decoded. */
   isWhole(link: string): boolean;
   puzzles(): [id: string, title: string][];
-  /** Sets the puzzle that all links are graded against. Returns its title, or undefined if this link has no puzzle. */
+  /** Sets the puzzle or the task that all links are for. Returns its title, or undefined if this link has neither. */
   setHomework(link: string): string | undefined;
   grade(link: string): Grade;
   free(): void;
@@ -44,6 +44,7 @@ export interface Grade {
   run: string;
   isObvious: boolean;
   name: string;
+  id: string;
   answer: string;
 }
 
@@ -52,8 +53,8 @@ export class Figure {
   exceedsLimit(): boolean;
   note(): string | undefined;
   constructor(attributes: Attributes);
-  /** Returns the scenario's first failure, if any. */
-  play(scenario: string): string | undefined;
+  /** Returns the scenario's first failure, if any. For its author, a flaw is a failure too. */
+  play(scenario: string, isForAuthor: boolean): string | undefined;
   outline(): Outline;
   chooseExample(library: Uint8Array, id: string): void;
   /** Opens the scenario or the example at a step, if there is one. */
@@ -221,6 +222,8 @@ export interface ClassFile {
   text: string;
   /** If the encoding is uncertain: the guess, and the bytes for trying another one. */
   guessed?: { bytes: Uint8Array; encoding: string };
+  /** The file's name, if it cannot be read as text. */
+  refusedName?: string;
 }
 
 /** The name of an event, and its detail. */

@@ -23,7 +23,7 @@ fn the_report_uses_the_authors_names_and_says_which_message_was_sent() {
     let mut out = String::new();
     report::events(&play, locale, &mut out);
     report::end(&scenario, &play, locale, &mut out);
-    report::failures("trees.raft", &play, locale, &mut out);
+    out += &report::failures("trees.raft", &play, &[], locale);
     for expected in [
         "ash votes for oak in term 1",
         "ash votes for oak · arrived",

@@ -58,8 +58,8 @@ crate::texts! {
     manual_timeouts = "manual timeouts are set before the first block, with \"timeouts: manual\" or \"timeouts of S2, S3: manual\"",
         "手动超时要在第一段脚本之前设置，写成“timeouts: manual”或“timeouts of S2, S3: manual”";
     only_one_server = "this must be a single server", "这里只能写一个节点";
-    plural_for_one = "this instruction uses only one server, even if several match",
-        "即使有多个节点符合，这条指令也只会选用其中一个";
+    plural_for_one = "this instruction uses only one server, even if several match; name the server, or write the singular",
+        "即使有多个节点符合，这条指令也只会选用其中一个；请写出节点，或改用单数";
     count_is_a_total = "this adds up the events of all servers; to count each server's own, name it, or write \"everybody crashed at most once\"",
         "这里统计的是所有节点的总次数；要分别统计，请写出节点，或仿照“everybody crashed at most once”来写";
     role_is_up = "a server that is down has no role, so this asks only servers that are up; name the servers instead",

@@ -60,10 +60,8 @@ crate::texts! {
     broken_sharp(why: &str) = "The package sharp is installed, but cannot be loaded: {why}", "sharp 包已安装，但无法加载：{why}";
     old_sharp(found: &str, needed: &str) = "A GIF or a PNG needs sharp {needed} or later, but {found} is installed. Run “npm install --save-dev sharp@latest”, or draw SVG, which does not need sharp.",
         "生成 GIF 或 PNG 需要 sharp {needed} 或更高版本，但当前安装的是 {found}。请运行“npm install --save-dev sharp@latest”升级，或改为生成不需要 sharp 的 SVG。";
-    missing_glyphs(characters: &str) = "Warning: no installed font can draw {characters}. Install a font for these characters or remove them, then draw the image again.",
-        "警告：已安装的字体无法显示 {characters}。请安装包含这些字符的字体或删去这些字符，然后重新生成图片。";
-    drawn_without_glyphs = "Warning: the image was drawn without a font for some of its characters. Draw it again on a machine that has the font.",
-        "警告：生成这张图片时，有些字符缺少字体。请在装有相应字体的机器上重新生成。";
+    missing_glyphs(characters: &str) = "No installed font can draw {characters}. Install a font for these characters or remove them, then draw the image again.",
+        "已安装的字体无法显示 {characters}。请安装包含这些字符的字体或删去这些字符，然后重新生成图片。";
     no_font = "No font is installed for the text. On Debian or Ubuntu, run “apt install fontconfig fonts-noto-core”.", "系统里没有可用的字体。在 Debian 或 Ubuntu 上，请运行“apt install fontconfig fonts-noto-core”。";
     no_chinese_font = "No font is installed for Chinese text. On Debian or Ubuntu, run “apt install fontconfig fonts-noto-cjk”.", "系统里没有中文字体。在 Debian 或 Ubuntu 上，请运行“apt install fontconfig fonts-noto-cjk”。";
     in_line(line, why: &str) = "line {line}: {why}", "第 {line} 行：{why}";

@@ -2,7 +2,7 @@
 
 use playground_model::Action;
 use playground_text::{Lang, Locale, Text, problems, reasons};
-use raft_scenario::{Failure, FailureKind, ParseError, Play};
+use raft_scenario::{Failure, FailureKind, ParseError, Play, Warning};
 use raft_sim::{Command, Moment, Recording, Timeline};
 use serde::Serialize;
 
@@ -24,6 +24,14 @@ impl Remark {
             line: error.line,
             column: error.column,
             message: error.message().text(lang),
+        }
+    }
+
+    pub(super) fn of_flaw(flaw: &Warning, locale: Locale) -> Remark {
+        Remark {
+            line: flaw.line,
+            column: 0,
+            message: flaw.message.shortened().text(locale),
         }
     }
 

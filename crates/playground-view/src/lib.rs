@@ -77,8 +77,10 @@ pub use in_flight::{confirms_nothing, in_flight, kind_of, latest_kinds, message_
 pub use library::library;
 pub use lights::lights;
 pub use looks::presentation;
-pub use raft_scenario::{ImageKind, ImageSetting, completions, parse_names, script_of, with_heading, without_solution};
-pub use script::{PlayedExample, ScenarioRun, note_for_author};
+pub use raft_scenario::{
+    Audience, ImageKind, ImageSetting, completions, parse_names, script_of, with_heading, without_solution,
+};
+pub use script::{PlayedExample, ScenarioRun, warnings};
 pub use session_view::SessionView;
 #[cfg(not(target_family = "wasm"))]
 pub use transcript::transcribe;

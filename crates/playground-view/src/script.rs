@@ -12,7 +12,9 @@
 
 use playground_model::example::Example;
 use playground_text::{Lang, Locale, ServerNames, Text, examples as words, mistakes, problems, reasons};
-use raft_scenario::{Attempts, Failure, FailureKind, ImageSetting, Judged, ParseError, Play, Playing, Scenario};
+use raft_scenario::{
+    Attempts, Audience, Failure, FailureKind, ImageSetting, Judged, ParseError, Play, Playing, Scenario,
+};
 use raft_sim::{Code, Instant, Moment, Timeline};
 
 use super::editing::{Remark, ScriptLines, with_situation};
@@ -30,6 +32,7 @@ const STEPS_MAX_TO_REPLAY: u64 = 20_000;
 /// A scenario that is being played.
 pub struct ScenarioRun {
     attempts: Attempts,
+    audience: Audience,
     phase: ScriptPhase,
     /// The best attempt so far, while the script is being played again.
     best_attempt: Option<Box<ScriptReplay>>,
@@ -56,15 +59,15 @@ struct ScriptReplay {
 /// The result of playing a script.
 pub struct PlayedExample {
     pub example: Example,
-    /// The first failed expectation, if any. The example is still shown: its author wants to see what happens instead.
+    /// The first failure, or else an author's first flaw. The example is still shown, to see what happens instead.
     pub failure: Option<Text>,
-    /// For the author: warnings, and whether the result depends on the behavior of an older release.
+    /// The warnings, and whether the result depends on the behavior of an older release.
     pub note: Option<Text>,
     /// The history up to the last caption, if it is a long one.
     pub timeline: Option<Box<Timeline>>,
     /// When each line ran, so that the editor can follow the playback.
     pub lines: ScriptLines,
-    /// All failures, for the editor to show at their lines.
+    /// All failures and an author's flaws, for the editor to show at their lines.
     pub remarks: Vec<Remark>,
     /// What the script's `image:` heading asks for.
     pub image: Option<ImageSetting>,
@@ -86,16 +89,17 @@ impl ScenarioRun {
 
     /// Like [`ScenarioRun::new`]. If the scenario has no names of its own, its instructions can use these.
     pub fn with_names(text: &str, names: ServerNames) -> Result<ScenarioRun, Text> {
-        ScenarioRun::parse(text, names).map_err(|error| problems::bad_file(error.describe()))
+        ScenarioRun::parse(text, names, Audience::Reader).map_err(|error| problems::bad_file(error.describe()))
     }
 
-    /// Like [`ScenarioRun::new`], but the error has a line and a column for the editor.
+    /// Like [`ScenarioRun::new`], but for the script's author. The error has a line and a column for the editor.
     pub fn of_draft(text: &str, lang: Lang) -> Result<ScenarioRun, Remark> {
-        ScenarioRun::parse(text, ServerNames::default()).map_err(|error| Remark::of_mistake(&error, lang))
+        ScenarioRun::parse(text, ServerNames::default(), Audience::Author)
+            .map_err(|error| Remark::of_mistake(&error, lang))
     }
 
     /// Like [`ScenarioRun::with_names`], but the error is not worded yet.
-    pub fn parse(text: &str, names: ServerNames) -> Result<ScenarioRun, ParseError> {
+    pub fn parse(text: &str, names: ServerNames, audience: Audience) -> Result<ScenarioRun, ParseError> {
         let scenario = Scenario::parse_with_names(text, names)?;
         // Validate the lines about the scenario's looks now, so that `to_example` cannot fail on them later.
         presentation(&scenario)?;
@@ -103,6 +107,7 @@ impl ScenarioRun {
         Ok(ScenarioRun {
             phase: ScriptPhase::Playing(Some(Box::new(scenario.begin()))),
             attempts: Attempts::new(scenario),
+            audience,
             best_attempt: None,
         })
     }
@@ -172,6 +177,7 @@ impl ScenarioRun {
 
         let failure = main_failure(&play);
         check_decodable(&code, failure)?;
+        let flaws = self.attempts.flaws(self.audience);
 
         let mut example = to_example(self.attempts.scenario(), &play, last, code.into(), lang);
         // If the script has no captions, the example's last stop says how the script went.
@@ -180,8 +186,8 @@ impl ScenarioRun {
         {
             let result = match failure {
                 Some(failure) if is_abort(failure) => words::stopped_before(),
-                Some(_) => words::not_as_expected(),
-                None => words::as_expected(),
+                None if flaws.is_empty() => words::as_expected(),
+                _ => words::not_as_expected(),
             };
             end.text = [&*end.text, &result.text(lang)].join("\n").trim_start().into();
         }
@@ -190,16 +196,17 @@ impl ScenarioRun {
             lang,
             names: example.presentation.names,
         };
+        let failures = play.failures.iter().map(|failure| Remark::of_failure(failure, locale));
+        let remarks = failures
+            .chain(flaws.iter().map(|flaw| Remark::of_flaw(flaw, locale)))
+            .collect();
+        let first_flaw = flaws.first().map(|flaw| problems::not_as_it_says(flaw.describe()));
         Ok(PlayedExample {
             example,
-            failure: failure.map(describe),
-            note: note_for_author(&self.attempts),
+            failure: failure.map(describe).or(first_flaw),
+            note: warnings(&self.attempts, self.audience),
             timeline: is_long(last).then(|| Box::new(timeline)),
-            remarks: play
-                .failures
-                .iter()
-                .map(|failure| Remark::of_failure(failure, locale))
-                .collect(),
+            remarks,
             lines: ScriptLines::of(play),
             image: self.attempts.scenario().presentation.image,
         })
@@ -207,14 +214,14 @@ impl ScenarioRun {
 }
 
 /// All warnings about a script that has been played. They never go into the example, which is for its readers.
-pub fn note_for_author(attempts: &Attempts) -> Option<Text> {
+pub fn warnings(attempts: &Attempts, audience: Audience) -> Option<Text> {
     let scenario = attempts.scenario();
     let disks = scenario.config.initial_disks.iter();
     let terms = disks.map(|disk| words::term_of(disk.server.0, disk.term.0));
     let chosen_terms = scenario
         .has_chosen_terms
         .then(|| mistakes::chosen_terms(terms.collect()));
-    let notes = [chosen_terms, idle_lines::warnings(scenario), attempts.note()];
+    let notes = [chosen_terms, idle_lines::warnings(scenario), attempts.note(audience)];
     notes.into_iter().flatten().reduce(mistakes::sentences)
 }
 

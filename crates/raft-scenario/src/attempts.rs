@@ -9,16 +9,18 @@
 //! 3. If it passes, the script may be played once more with today's defaults. That run is never shown. It only reveals
 //!    whether the script depends on an older default.
 //!
-//! If the behavior made a difference, [`Attempts::note`] tells the author which header lines would pin it down.
+//! If the behavior made a difference, the author is told which header lines would pin it down. A script that passes
+//! only in a later attempt has a [flaw](crate::warning), because the opposite expectation would have passed too.
 
 use std::collections::VecDeque;
 
-use playground_text::{Text, grammar, mistakes, problems};
+use playground_text::{Text, failures, grammar, mistakes, problems};
 use raft_core::Retention;
 use raft_sim::{Command, Config, Recording};
 
+use crate::limits::FAILURES_MAX;
 use crate::setting::{former_leaders_line, reserve_line};
-use crate::{FailureKind, Play, Scenario, warning};
+use crate::{Audience, FailureKind, Play, Scenario, Warning, warning};
 
 /// The header line that selects today's defaults and turns the retries off.
 pub(crate) const VERSION_LINE: &str = "version: 2";
@@ -103,7 +105,9 @@ pub struct Attempts {
     /// The attempt to show, of those made so far; see `is_best`.
     best: Option<Attempt>,
     /// The best attempt's warnings.
-    warnings: Option<Text>,
+    warnings: Vec<Warning>,
+    /// The line of the first attempt's first failure, if any.
+    first_failed_line: Option<usize>,
     /// Whether some behavior has made the script fail.
     has_failed: bool,
 }
@@ -148,7 +152,8 @@ impl Attempts {
             scenario,
             first,
             best: None,
-            warnings: None,
+            warnings: Vec::new(),
+            first_failed_line: None,
             has_failed: false,
         }
     }
@@ -186,10 +191,13 @@ impl Attempts {
             failed_line: play.failures.first().map(|failure| failure.line),
             has_manual_snapshot: has_manual_snapshot(&play.recording),
         };
+        if self.best.is_none() {
+            self.first_failed_line = attempt.failed_line;
+        }
         let is_best = self.is_best(attempt);
         if is_best {
             self.best = Some(attempt);
-            self.warnings = warning::describe(&play.warnings);
+            self.warnings.clone_from(&play.warnings);
         }
         self.has_failed |= attempt.failed_line.is_some();
 
@@ -254,16 +262,43 @@ impl Attempts {
         }
     }
 
-    /// After the last attempt, what the author should know even if the script has passed.
-    pub fn note(&self) -> Option<Text> {
-        let notes = [self.warnings.clone(), self.note_on_behavior()];
+    /// After the last attempt, the flaws that make the script fail for this audience, in the order of their lines.
+    pub fn flaws(&self, audience: Audience) -> Vec<Warning> {
+        if audience == Audience::Reader {
+            return Vec::new();
+        }
+        let mut flaws: Vec<Warning> = self
+            .warnings
+            .iter()
+            .filter(|warning| warning.is_flaw)
+            .cloned()
+            .collect();
+        flaws.extend(self.flaw_of_retry());
+        flaws.sort_by_key(|flaw| flaw.line);
+        flaws.truncate(FAILURES_MAX);
+        flaws
+    }
+
+    fn flaw_of_retry(&self) -> Option<Warning> {
+        let passed = self.best.filter(|best| best.failed_line.is_none())?;
+        let message = failures::passes_only_in_retry(self.header_lines_for(passed));
+        Some(Warning::flaw(self.first_failed_line?, message))
+    }
+
+    /// After the last attempt, the warnings that are not among this audience's [flaws](Attempts::flaws).
+    pub fn note(&self, audience: Audience) -> Option<Text> {
+        let notes = [
+            warning::describe(&self.warnings, audience),
+            self.note_on_behavior(audience),
+        ];
         notes.into_iter().flatten().reduce(mistakes::sentences)
     }
 
-    /// Tells the author if the result depends on the behavior that was chosen for the script.
-    fn note_on_behavior(&self) -> Option<Text> {
+    /// Says if the result depends on the behavior that was chosen for the script.
+    fn note_on_behavior(&self, audience: Audience) -> Option<Text> {
         let best = self.best?;
         match best.failed_line {
+            None if audience == Audience::Author && self.first_failed_line.is_some() => None,
             None if self.has_failed => Some(problems::passes_with_older_behavior(self.header_lines_for(best))),
             Some(_) if best.behavior != self.first => {
                 Some(problems::fails_with_older_behavior(self.header_lines_for(best)))

@@ -182,7 +182,7 @@ pub use task::{Choice, Goal, Task};
 pub use times::Times;
 pub use tool::{Limit, Objection, Tool};
 pub use truth::Unknown;
-pub use warning::Warning;
+pub use warning::{Audience, Warning};
 
 use raft_sim::{Config, Property};
 

@@ -132,7 +132,7 @@ impl Parser {
         for (number, written) in (1..).zip(lines) {
             let source = parser.prepare_line(number, written);
             parser.parse_line(&source).map_err(|error| source.cause_of(error))?;
-            parser.warnings.extend(source.warning());
+            parser.warnings.extend(source.warnings());
         }
         Ok(parser)
     }

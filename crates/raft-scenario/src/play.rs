@@ -331,7 +331,7 @@ impl Playing {
         let is_unreached = |narration: &&Narration| narration.stop > 0 && narration.stop == runner.stops.len();
         if let Some(&Narration { line, .. }) = self.narration.iter().find(is_unreached) {
             let message = mistakes::narration_after_last_caption();
-            runner.warnings.push(Warning { line, message });
+            runner.warnings.push(Warning::flaw(line, message));
         }
         Play {
             plot_start: runner.plot_start,

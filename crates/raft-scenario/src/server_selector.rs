@@ -142,8 +142,8 @@ impl ServerSelector {
         let ServerSelector::AllWith(status) = who else {
             return Ok(who);
         };
-        // This is not an error, because the plural may match just one server.
-        line.warn(mistakes::plural_for_one());
+        // This is not an error, because stored scripts can have such a plural.
+        line.report_flaw(mistakes::plural_for_one());
         Ok(match status {
             Status::Leader => ServerSelector::Leader,
             Status::Candidate => ServerSelector::Candidate,

@@ -8,6 +8,7 @@ mod completions;
 mod disks;
 mod encodings;
 mod expectations;
+mod flaws;
 mod healthy_majority;
 mod homework;
 mod instructions;

@@ -4,7 +4,7 @@
 //! Each of them must get its obvious meaning, be reported as a problem, or pass with a warning.
 
 use playground_text::Lang;
-use raft_scenario::{Attempts, Scenario};
+use raft_scenario::{Attempts, Audience, Scenario};
 
 /// The first error or failure of a script in a cluster of three that S1 leads.
 fn first_problem(script: &str) -> Option<String> {
@@ -238,38 +238,9 @@ fn a_header_that_does_not_fit_the_script_is_reported() {
     ]);
 }
 
-/// Each case has a doubtful line, a phrase from its warning, and a similar line that gets none. The line is placed
-/// right below a caption, on line 6.
+/// A tab-indented line below a caption continues the caption, but is a flaw if it resembles an action.
 #[test]
-fn doubtful_lines_pass_with_a_warning_that_can_be_avoided() {
-    let warning_for = |lines: &str| {
-        let text = format!("title: t\nzones: 2 + 1\nleader: S1\nthen\n  say: Look\n  {lines}");
-        let mut attempts = Attempts::new(Scenario::parse(&text).expect(lines));
-        assert_eq!(attempts.play().failures, [], "{lines}");
-        attempts.note().map(|note| note.text(Lang::En))
-    };
-    for (doubtful, warning, clear) in [
-        ("note on S1: a; heal", "as text", "note on S1: a; heal."),
-        ("note on S1: a; crash the leader", "as text", "note on S1: a; b"),
-        ("  crash the leader", "as text", "crash the leader"),
-        ("expect S9 never crashed", "no S9", "expect S3 never crashed"),
-        ("\texpect S2 is leeder", "as text", "\texpect a new leader."),
-        ("expect S1 can reach S9", "no S9", "expect S1 can reach S3"),
-        ("drop every vote to S9", "no S9", "drop every vote to S3"),
-        ("add voter S4", "in no zone", "add voter S4 in zone A"),
-        ("goal: S1 has no quorum", "not a key", "goal: S1 has no \"quorum\""),
-        ("write x=1; drop requests", "in flight", "write x=1; drop the request"),
-    ] {
-        let found = warning_for(doubtful).expect(doubtful);
-        assert!(found.contains("line 6"), "{found}");
-        assert!(found.contains(warning), "{found}");
-        assert_eq!(warning_for(clear), None);
-    }
-}
-
-/// A tab-indented line below a caption continues the caption, but gets a warning if it resembles an action.
-#[test]
-fn a_misspelled_action_after_a_tab_gets_a_warning() {
+fn a_misspelled_action_after_a_tab_is_a_flaw() {
     for (line, is_doubtful) in [
         ("expect S2 is leeder", true),
         ("\texpect S2 is leading now", true),
@@ -281,7 +252,7 @@ fn a_misspelled_action_after_a_tab_gets_a_warning() {
         let text = format!("title: t\nthen\n  say: Hello\n\t{line}");
         let mut attempts = Attempts::new(Scenario::parse(&text).expect(line));
         assert_eq!(attempts.play().failures, [], "{line}");
-        assert_eq!(attempts.note().is_some(), is_doubtful, "{line}");
+        assert_eq!(!attempts.flaws(Audience::Author).is_empty(), is_doubtful, "{line}");
     }
 }
 
@@ -299,35 +270,6 @@ fn tabs_and_spaces_can_be_mixed() {
         let stops = Scenario::parse(&text).expect(&text).play().stops;
         assert_eq!(&*stops[0].text.en, "One two.", "{text}");
         assert_eq!(stops[0].notes.len(), 1, "{text}");
-    }
-}
-
-#[test]
-fn waiting_for_a_link_to_a_missing_server_gets_a_warning() {
-    let mut attempts = Attempts::new(Scenario::parse("title: t\nwhen S1 can reach S9").unwrap());
-    assert_eq!(attempts.play().failures, []);
-    assert!(attempts.note().unwrap().text(Lang::En).contains("no S9"));
-}
-
-/// "expect nothing violated within 2 s" passes at once, although its author probably meant to watch for two seconds.
-/// It cannot be an error, because released scripts can have such lines.
-#[test]
-fn a_deadline_for_something_not_to_happen_gets_a_warning() {
-    for condition in [
-        "nothing violated",
-        "held log-matching",
-        "S2 was never elected",
-        "S1 crashed at most once",
-    ] {
-        let text = format!("title: t\nat 0 ms: expect {condition} within 2 s");
-        let mut attempts = Attempts::new(Scenario::parse(&text).expect(condition));
-
-        let play = attempts.play();
-
-        assert_eq!(play.failures, [], "{condition}");
-        assert_eq!(play.end.at.0, 0, "{condition}");
-        let warning = attempts.note().expect(condition).text(Lang::En);
-        assert!(warning.contains(&format!("+2 s: expect {condition}")), "{warning}");
     }
 }
 

@@ -6,7 +6,7 @@
 //! passes, and can get a *note* that says which header lines would select that behavior.
 
 use playground_text::Lang;
-use raft_scenario::{Attempts, Play, Scenario, included, without_solution};
+use raft_scenario::{Attempts, Audience, Play, Scenario, included, without_solution};
 use raft_sim::Config;
 
 const SENT: &str = "S3 installed a snapshot";
@@ -44,7 +44,10 @@ fn step_down_script(header: &str, expected: &str) -> String {
 
 fn play_with_note(text: &str) -> (Play, Option<String>) {
     let mut attempts = Attempts::new(Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")));
-    (attempts.play(), attempts.note().map(|note| note.text(Lang::En)))
+    (
+        attempts.play(),
+        attempts.note(Audience::Reader).map(|note| note.text(Lang::En)),
+    )
 }
 
 #[test]
@@ -111,6 +114,30 @@ fn a_script_that_owes_its_success_to_a_behavior_is_told_how_to_keep_it() {
         assert_eq!(fixed.failures, [], "{header:?}");
         assert_eq!(note, None, "{header:?}");
         assert_eq!(fixed.trace_hash, first.trace_hash, "{header:?}");
+    }
+}
+
+#[test]
+fn of_two_opposite_scripts_only_one_passes_for_its_author() {
+    type Script = fn(&str, &str) -> String;
+    let cases: [(Script, _, _); 2] = [
+        (snapshot_script, NOT_SENT, SENT),
+        (step_down_script, ANSWERED, NOT_ANSWERED),
+    ];
+    for (script, at_once, in_retry) in cases {
+        let flaws_of = |text: &str| {
+            let mut attempts = Attempts::new(Scenario::parse(text).unwrap());
+            assert_eq!(attempts.play().failures, [], "{text}");
+            attempts.flaws(Audience::Author)
+        };
+        assert_eq!(flaws_of(&script("", at_once)), []);
+
+        let text = script("", in_retry);
+        let [flaw] = &flaws_of(&text)[..] else { panic!("{text}") };
+        assert_eq!(flaw.line, text.lines().count());
+        let advice = flaw.message.text(Lang::En);
+        let header: Vec<&str> = advice.split('"').skip(1).step_by(2).collect();
+        assert_eq!(flaws_of(&(header.join("\n") + &text)), [], "{header:?}");
     }
 }
 

@@ -10,7 +10,7 @@ import { loadScript } from "../loading/loader.js";
 import { loadProgram } from "../loading/program.js";
 import { sourceOf } from "./save.js";
 import { exampleOrigin, unpack } from "../opening/scenario.js";
-import { withTool } from "../full-page/teaching.js";
+import { editorOf, withTool } from "../full-page/teaching.js";
 
 /** @typedef {import("../lifecycle.js").Lifecycle} Lifecycle */
 
@@ -92,7 +92,9 @@ export async function imageOf(instance, { attributes, hasTask, isPuzzle, linkWit
     // An example's script already has its own names, unless the attribute overrides them.
     return attributes.names ? withServerNames(exampleScript) : exampleScript;
   };
-  return { web: program, script };
+  /** @type {"author" | "reader"} */
+  const audience = editorOf(instance) ? "author" : "reader";
+  return { web: program, script, audience };
 }
 
 /**

@@ -84,7 +84,7 @@ async function loadPainter(instance) {
     const figure = new program.Figure({ ...instance.options(), theme: "light" });
     try {
       if (isBuiltIn) figure.chooseExample(library, example.id);
-      else if (file.text) figure.play(file.text);
+      else if (file.text) figure.play(file.text, false);
       figure.open(step);
       if (at) figure.seek(String(at));
       return figure.sheet();

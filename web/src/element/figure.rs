@@ -18,7 +18,7 @@ use playground_session::picture::Arrangement;
 use playground_session::picture::poster::PHONE_DIAGRAM_WIDTH;
 use playground_session::picture::svg::Element;
 use playground_session::session::{Action, Session};
-use playground_session::view::{ImageKind, ImageSetting, ScenarioRun, with_heading, without_idle_lines};
+use playground_session::view::{Audience, ImageKind, ImageSetting, ScenarioRun, with_heading, without_idle_lines};
 use playground_text::{Locale, Text, problems};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -110,9 +110,14 @@ impl Figure {
         })
     }
 
-    /// Plays a scenario. Returns its first failure, if any.
-    pub fn play(&mut self, text: &str) -> Result<Option<String>, JsError> {
-        let run = match ScenarioRun::parse(text, self.options.presentation.names) {
+    /// Plays a scenario. Returns its first failure, if any. For its author, a flaw is a failure too.
+    pub fn play(&mut self, text: &str, is_for_author: bool) -> Result<Option<String>, JsError> {
+        let audience = if is_for_author {
+            Audience::Author
+        } else {
+            Audience::Reader
+        };
+        let run = match ScenarioRun::parse(text, self.options.presentation.names, audience) {
             Ok(run) => run,
             Err(error) => {
                 self.exceeds_limit = error.exceeds_limit();

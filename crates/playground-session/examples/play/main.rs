@@ -4,7 +4,7 @@
 //! A scenario with a goal is a puzzle. `--search` looks for *shortcuts*: solutions that take fewer moves than the
 //! author's, or that bypass the puzzle's idea.
 //!
-//! The exit code is 1 if the script has failures or `--search` finds a shortcut, and 2 if the file cannot be played.
+//! The exit code is 1 if the script fails or `--search` finds a shortcut, and 2 if the file cannot be played.
 
 mod report;
 
@@ -16,7 +16,7 @@ use std::process::ExitCode;
 use clap::{Arg, ArgAction, Command, value_parser};
 use encoding_rs::Encoding;
 use playground_text::{Lang, Locale, ServerNames, Text, problems};
-use raft_scenario::{Attempts, DecodedFile, Findings, Play, Puzzle, Scenario, SizeLimit};
+use raft_scenario::{Attempts, Audience, DecodedFile, Findings, Play, Puzzle, Scenario, SizeLimit};
 
 /// The usual address of `cargo xtask serve`.
 const PAGE: &str = "http://127.0.0.1:8080/";
@@ -77,7 +77,9 @@ fn play(options: &Options) -> Result<ExitCode, String> {
 
     let mut attempts = Attempts::new(scenario.clone());
     let play = attempts.play();
-    if let Some(note) = playground_session::view::note_for_author(&attempts) {
+    let flaws = attempts.flaws(Audience::Author);
+    let has_failures = !play.failures.is_empty() || !flaws.is_empty();
+    if let Some(note) = playground_session::view::warnings(&attempts, Audience::Author) {
         warn(&format!("{file}: {}", note.text(locale)));
     }
     if let Some(trace_file) = &options.trace {
@@ -97,9 +99,13 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     }
     if options.code {
         out += &(report::code(&play)? + "\n");
+        // Standard output has only the code.
+        if has_failures {
+            warn(report::failures(file, &play, &flaws, locale).trim());
+        }
     } else {
         report::end(&scenario, &play, locale, &mut out);
-        report::failures(file, &play, locale, &mut out);
+        out += &report::failures(file, &play, &flaws, locale);
         if let Some(puzzle) = &scenario.puzzle {
             report::omissions(puzzle, &mut out);
         }
@@ -110,8 +116,7 @@ fn play(options: &Options) -> Result<ExitCode, String> {
     let _ = std::io::stdout().write_all(escaped(&out).as_bytes());
 
     let has_shortcut = findings.is_some_and(|findings| findings.shorter.or(findings.around).is_some());
-    let has_failed = has_shortcut || !play.failures.is_empty();
-    Ok(if has_failed {
+    Ok(if has_shortcut || has_failures {
         ExitCode::FAILURE
     } else {
         ExitCode::SUCCESS

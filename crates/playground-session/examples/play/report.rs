@@ -1,4 +1,4 @@
-//! The sections of the report that `play` prints about a scenario. Each section is appended to `out`.
+//! The sections of the report that `play` prints about a scenario.
 
 use std::fmt::Write as _;
 
@@ -6,7 +6,7 @@ use playground_session::model::{property, prose};
 use playground_session::session::link_problem;
 use playground_session::view::{describe_evidence, role, transcribe};
 use playground_text::{Lang, Locale, shortened};
-use raft_scenario::{FailureKind, Findings, Play, Puzzle, Scenario};
+use raft_scenario::{FailureKind, Findings, Play, Puzzle, Scenario, Warning};
 use raft_sim::{Code, EventKind, Index, Instant, Server};
 
 /// Adds each event with its time and, on a second line, its reason.
@@ -72,12 +72,12 @@ fn describe_log(server: &Server, commit_index: Index) -> Option<String> {
     (!parts.is_empty()).then(|| format!("log {} ({commit_index} committed)", parts.join(" ")))
 }
 
-pub(crate) fn failures(file: &str, play: &Play, locale: Locale, out: &mut String) {
-    *out += match play.failures.len() {
+pub(crate) fn failures(file: &str, play: &Play, flaws: &[Warning], locale: Locale) -> String {
+    let mut out = String::from(match play.failures.len() + flaws.len() {
         0 => "\nNo failures.\n",
         1 => "\n1 failure:\n",
         _ => "\nFailures:\n",
-    };
+    });
     for mut failure in play.failures.iter().cloned() {
         // A request is worded like a script, with "S2" for a server.
         if let FailureKind::Refused { request, .. } = &mut failure.kind {
@@ -89,6 +89,10 @@ pub(crate) fn failures(file: &str, play: &Play, locale: Locale, out: &mut String
             let _ = writeln!(out, "    {}", sentence.text(locale));
         }
     }
+    for flaw in flaws {
+        let _ = writeln!(out, "{file}: {}", flaw.describe().text(locale));
+    }
+    out
 }
 
 /// Adds a note if a puzzle leaves out its solution or its number of moves.

@@ -154,7 +154,7 @@ impl Condition {
             if positive.contradicts_subject() {
                 return Err(start.error(ParseErrorKind::Invalid(mistakes::subject_is_endpoint())));
             }
-            if let Some(warning) = positive.ambiguity() {
+            if let Some(warning) = positive.advice_on_ambiguity() {
                 start.warn(warning);
             }
             alternatives.push(match negation {

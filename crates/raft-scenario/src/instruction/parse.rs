@@ -217,7 +217,7 @@ impl MessageScope {
         } else {
             // "drop votes" sounds like a lasting fault, but only affects the messages in flight now.
             if !line.accept("the") {
-                line.warn(mistakes::only_in_flight());
+                line.report_flaw(mistakes::only_in_flight());
             }
             MessageScope::Now
         }

@@ -31,7 +31,14 @@ impl Line<'_> {
     /// only its first warning.
     pub(crate) fn warn(&self, message: Text) {
         if self.offer != Offer::Never {
-            self.source.warning.get_or_init(|| message);
+            self.source.doubt.get_or_init(|| message);
+        }
+    }
+
+    /// Like [`Line::warn`], for a [flaw](crate::warning).
+    pub(crate) fn report_flaw(&self, message: Text) {
+        if self.offer != Offer::Never {
+            self.source.flaw.get_or_init(|| message);
         }
     }
 

@@ -183,7 +183,7 @@ impl<'a> Line<'a> {
     }
 
     /// Reads the key in "has no x". An unlikely key, as in "has no quorum", is an error if all of the script's keys are
-    /// known, and a warning otherwise.
+    /// known, and a flaw otherwise.
     pub(crate) fn key_after_no(&mut self) -> Result<Arc<str>, ParseError> {
         let word = self.peek();
         if !word.is_empty() && !self.source.keys.is_plausible(word) {
@@ -191,7 +191,7 @@ impl<'a> Line<'a> {
             if self.source.keys.is_complete {
                 return Err(self.error(ParseErrorKind::Invalid(message)));
             }
-            self.warn(message);
+            self.report_flaw(message);
         }
         self.word(grammar::key()).map(Arc::from)
     }

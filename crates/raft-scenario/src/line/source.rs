@@ -43,8 +43,10 @@ pub(crate) struct SourceLine<'a> {
     pub(super) comment: Cell<Option<usize>>,
     /// The error for a value that is too long. It is kept here because the parser may go on to try other readings.
     pub(super) exceeded: OnceCell<ParseError>,
-    /// The line's first warning.
-    pub(super) warning: OnceCell<Text>,
+    /// The line's first flaw.
+    pub(super) flaw: OnceCell<Text>,
+    /// The first of the line's other warnings.
+    pub(super) doubt: OnceCell<Text>,
 }
 
 /// A character's position in bytes, in both versions of a line.
@@ -69,7 +71,8 @@ impl<'a> SourceLine<'a> {
             hides_errors: Cell::new(false),
             comment: Cell::new(None),
             exceeded: OnceCell::new(),
-            warning: OnceCell::new(),
+            flaw: OnceCell::new(),
+            doubt: OnceCell::new(),
         }
     }
 
@@ -86,11 +89,16 @@ impl<'a> SourceLine<'a> {
         self.written
     }
 
-    pub(crate) fn warning(&self) -> Option<Warning> {
-        Some(Warning {
-            line: self.number,
-            message: self.warning.get()?.clone(),
-        })
+    pub(crate) fn warnings(&self) -> impl Iterator<Item = Warning> {
+        let flaw = self
+            .flaw
+            .get()
+            .map(|message| Warning::flaw(self.number, message.clone()));
+        let doubt = self
+            .doubt
+            .get()
+            .map(|message| Warning::doubt(self.number, message.clone()));
+        flaw.into_iter().chain(doubt)
     }
 
     /// The error to report for this line: the exceeded size limit if there was one, or else the parser's final error.

@@ -12,10 +12,13 @@ use crate::line::Line;
 use crate::quantities::time;
 use crate::setting::Setting;
 
+/// The words that begin an expectation.
+pub(super) const EXPECT: &[&str] = &["expect", "assert", "check", "verify"];
+
 /// Parses one action other than a caption: an expectation, "begin the diagram" or an instruction.
 pub(super) fn parse_action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
-    if line.accept_any(&["expect", "assert", "check", "verify"]) {
+    if line.accept_any(EXPECT) {
         return parse_expectation(&start, line);
     }
     if line.accept("begin the diagram") {
@@ -41,7 +44,7 @@ fn parse_expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptActi
 
     // "nothing violated within 2 s" passes at once, but its author may want to watch the whole 2 s.
     if conditions.iter().all(Condition::denies_event) {
-        line.warn(mistakes::never_within(&format!("+{}: {without_deadline}", time(us))));
+        line.report_flaw(mistakes::never_within(&format!("+{}: {without_deadline}", time(us))));
     }
     Ok(ScriptAction::ExpectWithin(conditions, us))
 }

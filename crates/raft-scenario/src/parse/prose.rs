@@ -2,7 +2,7 @@
 //!
 //! A text can contain any words, so a wrongly indented "crash S1" would silently become part of a caption. Such lines
 //! are therefore also parsed as actions. Depending on its [`ActionLikeness`] and on how the text before it ends, a line
-//! is rejected, accepted with a warning, or accepted as prose:
+//! is rejected, accepted as a [flaw](crate::warning), or accepted as prose:
 //!
 //! ```text
 //! say: Now try to
@@ -16,7 +16,7 @@
 
 use playground_text::mistakes;
 
-use super::action::parse_action;
+use super::action::{EXPECT, parse_action};
 use crate::caption::{Annotation, CaptionLine};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::head::{Continuation, Head};
@@ -99,7 +99,7 @@ fn ends_mid_sentence(text: &str) -> bool {
     last.ends_with([',', '，']) || WORDS.iter().any(|word| last.eq_ignore_ascii_case(word))
 }
 
-/// Refuses a line that would continue a text although it is an action. If it could be either, this only warns.
+/// Refuses a line that would continue a text although it is an action. If it could be either, it is a flaw.
 ///
 /// `is_clearly_indented` says whether the line is indented more than the text no matter how wide a tab is.
 pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented: bool) -> Result<(), ParseError> {
@@ -107,13 +107,19 @@ pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented
         Some(kind) if kind.cannot_continue(text) => return Err(swallowed_action_error(line)),
         Some(_) => true,
         // The line does not parse, but it could still be an action with a typo.
-        None => line.peek().eq_ignore_ascii_case("expect") || (!is_clearly_indented && begins_like_action(line)),
+        None => begins_like_expectation(line) || (!is_clearly_indented && begins_like_action(line)),
     };
     let words = line.rest_as_written();
     if may_be_action && !ends_mid_sentence(text) && !words.ends_with(SENTENCE_ENDS) {
-        line.warn(mistakes::indented_as_text(words));
+        line.report_flaw(mistakes::indented_as_text(words));
     }
     Ok(())
+}
+
+/// Whether the line begins with "expect", or with a synonym of it and a server. A synonym alone is common in prose.
+fn begins_like_expectation(line: Line<'_>) -> bool {
+    let mut rest = line.quiet_copy();
+    line.peek().eq_ignore_ascii_case("expect") || (rest.accept_any(EXPECT) && rest.is_at_server())
 }
 
 /// Whether the parser understands the first word, or the second word is a server, as in "crsh S1".
@@ -126,7 +132,7 @@ fn begins_like_action(line: Line<'_>) -> bool {
 }
 
 /// Refuses a text that has an action after a semicolon, as in "say: S1 leads; crash S1". An action that is less clear
-/// than `error_threshold` only gets a warning.
+/// than `error_threshold` is a flaw.
 pub(super) fn check_no_action(mut text: Line<'_>, error_threshold: ActionLikeness) -> Result<(), ParseError> {
     /// Each semicolon starts a new parse of the rest of the line, which would take quadratic time without a limit.
     const SEMICOLONS_MAX: usize = 10;
@@ -136,17 +142,18 @@ pub(super) fn check_no_action(mut text: Line<'_>, error_threshold: ActionLikenes
         }
         match ActionLikeness::of(text) {
             Some(kind) if kind >= error_threshold => return Err(swallowed_action_error(text)),
-            Some(_) => warn_of_action(text),
+            Some(_) => report_action(text),
+            None if begins_like_expectation(text) => report_action(text),
             None => {}
         }
     }
     Ok(())
 }
 
-fn warn_of_action(action: Line<'_>) {
+fn report_action(action: Line<'_>) {
     let words = action.rest_as_written();
     if !words.ends_with(SENTENCE_ENDS) {
-        action.warn(mistakes::action_as_text(words));
+        action.report_flaw(mistakes::action_as_text(words));
     }
 }
 

@@ -64,6 +64,7 @@ impl ScriptRunner {
         let true_choices: Vec<usize> = (0..question.choices.len()).filter(is_true).collect();
         if let [right] = true_choices[..] {
             self.stops[question.stop].right_choice = Some(right);
+            self.check_other_reading(question.line, &question.choices[right].conditions, question.since);
             return;
         }
 

@@ -262,9 +262,22 @@ impl ScriptRunner {
     /// Records a failure unless all conditions are true now, counting the events of the whole history.
     fn check_expectation(&mut self, line: usize, text: &str, conditions: &[Condition]) {
         match Condition::truth_of_all(conditions, self.context(Epoch::FIRST)) {
-            Ok(true) => {}
+            Ok(true) => self.check_other_reading(line, conditions, Epoch::FIRST),
             Ok(false) => self.fail(line, text, FailureKind::False, conditions),
             Err(why) => self.fail(line, text, FailureKind::CannotTell(why), conditions),
+        }
+    }
+
+    /// Given conditions that hold, turns the warning about an ambiguous one into a flaw if its other reading is false.
+    pub(super) fn check_other_reading(&mut self, line: usize, conditions: &[Condition], since: Epoch) {
+        for condition in conditions {
+            if let Some(advice) = condition.advice_on_ambiguity()
+                && !condition.other_reading(&self.world).holds(self.context(since))
+            {
+                self.warnings
+                    .retain(|warning| warning.line != line || warning.message != advice);
+                self.warnings.push(Warning::flaw(line, advice));
+            }
         }
     }
 
@@ -273,7 +286,7 @@ impl ScriptRunner {
         let is_added = |id: &mut NodeId| self.world.server(*id).is_some();
         for id in self.servers_without_zone.extract_if(.., is_added) {
             let message = mistakes::with_hint(failures::unplaced(id.0), hints::name_zone(id.0));
-            self.warnings.push(Warning { line, message });
+            self.warnings.push(Warning::doubt(line, message));
         }
     }
 
@@ -298,12 +311,12 @@ impl ScriptRunner {
     }
 
     /// Checks that all servers that the script named in advance were eventually added. A missing server is a
-    /// warning if the script only watched it, and a failure if the script acted on it.
+    /// flaw if the script only watched it, and a failure if the script acted on it.
     pub(super) fn check_servers(&mut self) {
         for (&id, &line) in &self.watched_servers {
             if self.world.server(id).is_none() {
                 let message = failures::server_is_missing(id.0);
-                self.warnings.push(Warning { line, message });
+                self.warnings.push(Warning::flaw(line, message));
             }
         }
         for FutureServer { line, text, id } in std::mem::take(&mut self.future_servers) {

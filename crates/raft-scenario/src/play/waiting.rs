@@ -84,7 +84,7 @@ impl ScriptRunner {
     }
 
     fn begin_wait_for_conditions(&mut self, block: &Block, conditions: &[Condition], until: Instant) -> Wait {
-        // Remember these servers, to warn about any that never join the cluster.
+        // Remember these servers, to report any that never join the cluster.
         for id in conditions.iter().flat_map(Condition::watched_servers) {
             self.watched_servers.entry(id).or_insert(block.line);
         }
@@ -170,13 +170,14 @@ impl ScriptRunner {
     ) {
         let WaitForCondition { epoch, checkpoint, .. } = wait;
         self.missed_line = None;
-        if !self.holds(conditions, self.last_when_ended) {
-            if let Some(checkpoint) = checkpoint {
-                self.restore(*checkpoint, epoch);
-            } else {
-                self.world.idle_until(deadline);
-                self.report_timeout(block, conditions);
-            }
+        if self.holds(conditions, self.last_when_ended) {
+            self.check_other_reading(block.line, conditions, self.last_when_ended);
+        } else if let Some(checkpoint) = checkpoint {
+            self.restore(*checkpoint, epoch);
+            self.check_other_reading(block.line, conditions, self.last_when_began);
+        } else {
+            self.world.idle_until(deadline);
+            self.report_timeout(block, conditions);
         }
 
         self.last_when_began = epoch;
