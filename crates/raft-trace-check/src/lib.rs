@@ -46,6 +46,7 @@ mod runs;
 mod statement;
 mod test_notes;
 mod time;
+mod unread;
 mod violation;
 
 pub use bug::Cause;

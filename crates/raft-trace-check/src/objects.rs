@@ -15,7 +15,7 @@ mod boundaries;
 
 use std::mem;
 
-use self::boundaries::{broken_len, find, is_long_event, line_feeds, object_start};
+use self::boundaries::{broken_len, find, is_long_event, line_feeds, object_start, opening};
 use crate::etcd::EtcdReader;
 use crate::json::{self, JsonValue, Malformed};
 use crate::limits::{Limits, TooLarge};
@@ -24,7 +24,7 @@ use crate::other_logs::{self, OtherLog};
 use crate::problem::{self, Problem, Skipped};
 use crate::runs::RunMarkers;
 use crate::statement::Statements;
-use crate::{field_aliases, time};
+use crate::{field_aliases, time, unread};
 
 /// How deeply events may be nested in other objects.
 const WRAPPERS_MAX: u8 = 3;
@@ -38,6 +38,10 @@ pub(crate) struct Objects {
     pub(crate) statements: Statements,
     pub(crate) marks: RunMarkers,
     pub(crate) skipped: Vec<Skipped>,
+    /// The first line with an event that was skipped, or not read in full.
+    pub(crate) first_unread_line: Option<u32>,
+    /// How the last event began, up to the end of its first field's name.
+    event_opening: Vec<u8>,
     /// The kind of log that the lines before the first event resemble.
     pub(crate) other_log: Option<OtherLog>,
     /// One per run, because tests can interleave their output.
@@ -187,11 +191,17 @@ impl Objects {
             Err(ObjectError::Malformed(error)) => {
                 // Discard the facts that were read before the syntax error.
                 self.statements.facts.truncate(facts_before);
-                match error {
-                    Malformed::CutOff => self.skip(Problem::CutOff, origin.line),
-                    Malformed::At(_) => self.skip(Problem::Malformed, origin.line),
+                let problem = match error {
+                    Malformed::CutOff => Problem::CutOff,
+                    Malformed::At(_) => Problem::Malformed,
+                };
+                let len = broken_len(text, has_tried_torn);
+                // A writer begins all its events with the same field, and a broken one may not get any further.
+                if !self.event_opening.is_empty() && text.starts_with(&self.event_opening) {
+                    self.lose_event(origin.line);
                 }
-                broken_len(text, has_tried_torn)
+                self.skip_text(&text[..len.unwrap_or(text.len())], problem, origin.line);
+                len
             }
         };
         self.check_names(servers_before, origin.line)?;
@@ -207,7 +217,7 @@ impl Objects {
         {
             has_events = true;
             let Ok((inner, len)) = json::string(&text[start..]) else {
-                self.skip(Problem::CutOff, origin.line);
+                self.skip_text(&text[start..], Problem::CutOff, origin.line);
                 break;
             };
             origin.at_ns = time::logged(&text[..start]).or(origin.at_ns);
@@ -249,14 +259,18 @@ impl Objects {
         };
 
         match parsed {
-            ParsedLine::Statement(run) => self.finish_event(run.as_deref(), records_before, facts_before, origin.line),
+            ParsedLine::Statement(run) => {
+                self.event_opening.clear();
+                self.event_opening.extend(opening(text).unwrap_or_default());
+                self.finish_event(run.as_deref(), records_before, facts_before, origin.line);
+            }
             ParsedLine::Run(name) => {
                 self.marks.begin(records_before, &name);
-                self.read_run_fields(text, origin)?;
+                self.read_run_fields(&text[..len], origin)?;
             }
             ParsedLine::End(name) => self.marks.end(&name),
-            ParsedLine::Unread(problem) => self.skip(problem, origin.line),
-            ParsedLine::Foreign(at_ns) => self.read_foreign(text, Origin { at_ns, ..origin })?,
+            ParsedLine::Unread(problem) => self.skip_text(&text[..len], problem, origin.line),
+            ParsedLine::Foreign(at_ns) => self.read_foreign(&text[..len], Origin { at_ns, ..origin })?,
         }
         Ok(len)
     }
@@ -271,6 +285,8 @@ impl Objects {
             self.statements.records.truncate(records_before);
             self.statements.facts.truncate(facts_before);
             self.skip(Problem::AfterEnd, line);
+        } else if self.field_problems.iter().any(unread::hides_fact) {
+            self.lose_event(line);
         }
         for problem in mem::take(&mut self.field_problems) {
             self.skip(problem, line);
@@ -281,10 +297,15 @@ impl Objects {
     /// and are reported as problems only if they do not.
     fn read_run_fields(&mut self, text: &[u8], origin: Origin) -> Result<(), ObjectError> {
         let field_problems = mem::take(&mut self.field_problems);
-        if !field_problems.is_empty() && !self.read_wrapped(text, origin)? {
-            for problem in field_problems {
-                self.skip(problem, origin.line);
-            }
+        if !field_problems.is_empty() && self.read_wrapped(text, origin)? {
+            return Ok(());
+        }
+        // An event that names its run but no server looks like a marker.
+        if unread::is_event(text, &Problem::Lacks("server")) {
+            self.skip_text(text, Problem::Lacks("server"), origin.line);
+        }
+        for problem in field_problems {
+            self.skip(problem, origin.line);
         }
         Ok(())
     }
@@ -294,7 +315,7 @@ impl Objects {
         let is_read = self.read_etcd(text, origin)?.is_some() || self.read_wrapped(text, origin)?;
         if !is_read {
             let problem = field_aliases::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
-            self.skip(problem, origin.line);
+            self.skip_text(text, problem, origin.line);
         }
         Ok(())
     }
@@ -359,10 +380,22 @@ impl Objects {
                 if text.starts_with("Test (") {
                     self.marks.begin(record, text.trim_end_matches([' ', '.']));
                 } else if !is_array_punctuation(text) {
-                    self.skip(why_not_json(text), line);
+                    self.skip_text(text.as_bytes(), why_not_json(text), line);
                 }
             }
         }
+    }
+
+    /// Skips a text that may or may not be an event.
+    fn skip_text(&mut self, text: &[u8], problem: Problem, line: u32) {
+        if self.first_unread_line.is_none() && unread::is_event(text, &problem) {
+            self.lose_event(line);
+        }
+        self.skip(problem, line);
+    }
+
+    pub(crate) fn lose_event(&mut self, line: u32) {
+        self.first_unread_line = Some(self.first_unread_line.map_or(line, |first| first.min(line)));
     }
 
     pub(crate) fn skip(&mut self, problem: Problem, line: u32) {

@@ -22,6 +22,7 @@ use crate::other_logs::OtherLog;
 use crate::problem::{Problem, Skipped};
 use crate::runs::{self, RunLines};
 use crate::statement::Statements;
+use crate::unread;
 
 /// What a file contains.
 #[derive(Debug, Default)]
@@ -30,6 +31,9 @@ pub struct Trace {
     pub runs: Vec<Run>,
     /// What could not be read.
     pub skipped: Vec<Skipped>,
+    /// The first line with an event that could not be read in full, which may hide a violation. Lines that are no
+    /// events, such as the program's other output, don't count.
+    pub first_unread_line: Option<u32>,
     /// How many lines the file has.
     pub lines: u32,
 }
@@ -136,10 +140,15 @@ impl Reader {
             .finish(&mut |text| self.lines.push(text, &mut parse_line))?;
         self.lines.finish(&mut parse_line)?;
         if let Some(problem) = problem {
-            self.objects.skip(problem, self.lines.count.max(1));
+            let line = self.lines.count.max(1);
+            self.objects.skip(problem, line);
+            self.objects.lose_event(line);
         }
 
         reject_reversed_file(&mut self.objects);
+        if let Some(line) = unread::first_misnamed_line(&self.objects.skipped, &self.objects.statements.facts) {
+            self.objects.lose_event(line);
+        }
         self.objects.statements.shrink_to_fit();
         let other_log = recognized_other_log(&self.objects);
         let statements = self.objects.statements;
@@ -163,6 +172,7 @@ impl Reader {
             trace: Trace {
                 runs: Vec::new(),
                 skipped,
+                first_unread_line: self.objects.first_unread_line,
                 lines: self.lines.count,
             },
             limits: self.limits,
@@ -176,6 +186,7 @@ impl Reader {
 fn reject_reversed_file(objects: &mut Objects) {
     if let Some(line) = order::first_reversed_line(&objects.statements) {
         objects.skip(Problem::NewestFirst, line);
+        objects.lose_event(line);
         objects.statements = Statements::default();
     }
 }

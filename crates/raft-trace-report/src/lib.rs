@@ -26,6 +26,8 @@ pub struct Report {
     pub text: String,
     /// How many guarantees are broken, in all runs together.
     pub violations: usize,
+    /// Whether a run records that its test has failed, as after a panic or a deadlock.
+    pub has_failed_test: bool,
 }
 
 /// Checks all runs of a trace, and describes what is broken.
@@ -74,12 +76,18 @@ pub fn report(trace: &Trace) -> Report {
         texts::broken_count(violations as u64)
     } else if has_failed_test {
         texts::failed_anyway().to_owned()
+    } else if let Some(line) = trace.first_unread_line {
+        texts::no_verdict(line)
     } else {
         shown(&describe::all_hold(&trace.skipped)) + texts::period()
     };
     lines.push(last_line);
     let text = lines.join("\n") + "\n";
-    Report { text, violations }
+    Report {
+        text,
+        violations,
+        has_failed_test,
+    }
 }
 
 /// Says why a trace has no runs: either its lines are in reverse order, or it has no events.

@@ -64,7 +64,8 @@ usage: raft-trace FILE
        raft-trace lab              does the same with your solution of 6.5840 or TinyKV; see lab --help
 
 Checks Raft's guarantees on a trace from any implementation. Use - to read from standard input.
-The exit code is 0 if all guarantees hold, 1 if one is broken, and 2 if nothing could be read.
+The exit code is 1 if a guarantee is broken or a test has failed, otherwise 2 if not every event
+could be read, and otherwise 0.
 --lang en or --lang zh chooses the language of the output; the default is your locale.
 
 Each line of a trace is a JSON object that gives a time, a server, and what changed on that server:
@@ -96,7 +97,7 @@ Traces from etcd's Raft library, built with the with_tla tag, can be read as is.
       raft-trace lab              用同样的方法测试你的 6.5840 或 TinyKV 作业；参见 lab --help
 
 根据任意 Raft 实现的事件记录，检查 Raft 的各项保证。用 - 表示从标准输入读取。
-退出码：0 表示所有保证都成立，1 表示有保证被违反，2 表示没有读到任何内容。
+退出码：1 表示有保证被违反或测试未通过；否则，2 表示有事件未能读取，0 表示通过。
 --lang en 或 --lang zh 指定输出的语言，默认跟随系统。
 
 事件记录的每一行都是一个 JSON 对象，写明时间、节点，以及该节点上的变化：

@@ -27,8 +27,8 @@ use raft_trace_text::{files as texts, language};
 use self::console::{cannot_read, file_name, note, say};
 use self::html::HtmlReport;
 
-/// The exit code for a file in which there is nothing to check.
-const EXIT_NO_EVENTS: u8 = 2;
+/// The exit code for a file that has no events, or some that cannot be read.
+const EXIT_NO_VERDICT: u8 = 2;
 
 /// A command's exit code, or the problem that kept it from doing its work.
 pub(crate) type CommandResult = Result<ExitCode, String>;
@@ -84,12 +84,12 @@ fn check_with_report(file: &Path, flags: &ArgMatches) -> CommandResult {
 fn print_verdict(trace: &Trace, report: &Report) -> ExitCode {
     // A closed pipe must not cause a panic.
     let _ = io::stdout().write_all(report.text.as_bytes());
-    if trace.runs.is_empty() {
-        ExitCode::from(EXIT_NO_EVENTS)
-    } else if report.violations == 0 {
-        ExitCode::SUCCESS
-    } else {
+    if report.violations > 0 || report.has_failed_test {
         ExitCode::FAILURE
+    } else if trace.runs.is_empty() || trace.first_unread_line.is_some() {
+        ExitCode::from(EXIT_NO_VERDICT)
+    } else {
+        ExitCode::SUCCESS
     }
 }
 

@@ -4,6 +4,9 @@
 //! [`History`] for each run. [`check()`] finds the violations in a history, and [`report()`] checks all runs and
 //! formats the result for a terminal. The format is described in `docs/traces.md`.
 //!
+//! A trace passes if it has runs and no [`Trace::first_unread_line`], and its [`Report`] has neither a violation nor a
+//! failed test.
+//!
 //! To test a server in virtual time instead, see the `run` module, which is not available on WebAssembly.
 
 #[doc(hidden)]

@@ -3,6 +3,7 @@
 mod early_end;
 #[cfg(unix)]
 mod signals;
+mod verdicts;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -186,13 +187,13 @@ fn a_link_is_the_only_output_of_link() {
 }
 
 #[test]
-fn a_failed_test_is_shown_but_keeps_the_exit_code() {
+fn a_failed_test_is_shown_even_without_hints() {
     let folder = folder("failed-test");
     let note = |event| format!("\n{{\"t\":9,\"server\":\"S1\",\"event\":\"{event}\"}}\n");
     fs::write(folder.join("panic"), note("test failed: S1 panics")).unwrap();
 
-    expect(&folder, "panic", exit::SUCCESS, "S1 panics");
-    expect(&folder, "panic", exit::SUCCESS, "The test failed, although");
+    expect(&folder, "panic", exit::FINDING, "S1 panics");
+    expect(&folder, "panic", exit::FINDING, "The test failed, although");
 
     // With the note "no hints", the violation is counted but not described.
     let trace = two_leaders("S2") + &note("no hints") + &note("test failed: S1 panics");

@@ -268,10 +268,14 @@ fn a_truncated_event_does_not_hide_the_next_event_on_its_line() {
 fn verdict_mentions_skipped_events() {
     let utf_16: String = VOTE_C.chars().flat_map(|letter| [letter, '\0']).collect();
     let without_opening_brace = &VOTE_C[1..];
-    let without_server = r#"{"run":"x","node":"a"}"#;
-    for lost in [&utf_16, without_opening_brace, without_server] {
-        let text = report(&read(format!("{VOTE_B}\n {lost}"))).text;
-        assert!(text.ends_with("in the readable part.\n"), "{text}");
+    let unknown_field = r#"{"run":"x","node":"a"}"#;
+    for (skipped, verdict) in [
+        (&*utf_16, "There is no verdict"),
+        (without_opening_brace, "There is no verdict"),
+        (unknown_field, "in the readable part."),
+    ] {
+        let text = report(&read(format!("{VOTE_B}\n {skipped}"))).text;
+        assert!(text.contains(verdict), "{text}");
     }
 }
 

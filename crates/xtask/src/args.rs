@@ -301,7 +301,7 @@ fn play() -> Command {
 
 fn trace() -> Command {
     Command::new("trace")
-        .about("Check a trace from any Raft implementation; the exit code is 1 if a guarantee is broken")
+        .about("Check a trace from any Raft implementation; the exit code is 1 if it shows a failure")
         .after_help("Example: cargo xtask trace my.jsonl")
         .arg(
             Arg::new("file")

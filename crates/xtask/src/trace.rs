@@ -7,9 +7,9 @@ use crate::flags::Flags;
 use crate::process::{self, TaskResult};
 use crate::say;
 
-/// The exit code of `raft-trace` if the trace breaks a guarantee.
-const VIOLATION: i32 = 1;
-/// The exit code of `raft-trace` if nothing could be read.
+/// The exit code of `raft-trace` if the trace breaks a guarantee or records a failed test.
+const FAILURE: i32 = 1;
+/// The exit code of `raft-trace` if not every event could be read.
 const UNREADABLE: i32 = 2;
 
 pub(crate) fn run(flags: &Flags) -> TaskResult {
@@ -23,9 +23,9 @@ pub(crate) fn run(flags: &Flags) -> TaskResult {
     let file = file.display();
     match status.code() {
         Some(0) => Ok(()),
-        Some(VIOLATION) => Err(format!("{file} breaks Raft's guarantees: see above")),
+        Some(FAILURE) => Err(format!("{file} shows a failure: see above")),
         Some(UNREADABLE) => {
-            say::error(&format!("{file} cannot be read: see above"));
+            say::error(&format!("{file} cannot be read in full: see above"));
             // Pass the code on, so that scripts can tell an unreadable trace from a violation.
             std::process::exit(UNREADABLE);
         }

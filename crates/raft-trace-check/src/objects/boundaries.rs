@@ -45,8 +45,13 @@ pub(super) fn broken_len(text: &[u8], has_tried_torn: &mut bool) -> Option<usize
 /// starts with the same field. In `{"t":1,"ser{"t":2}`, the torn object ends before the second `{"t":`.
 fn torn_len(text: &[u8]) -> Option<usize> {
     let line = text.split(|&byte| byte == b'\n').next()?;
-    let colon = line.iter().take(FIELD_LEN_MAX).position(|&byte| byte == b':')?;
-    Some(1 + find(&line[1..], &line[..=colon])?)
+    Some(1 + find(&line[1..], opening(line)?)?)
+}
+
+/// The start of an object, up to the colon after its first field's name.
+pub(super) fn opening(text: &[u8]) -> Option<&[u8]> {
+    let colon = text.iter().take(FIELD_LEN_MAX).position(|&byte| byte == b':')?;
+    Some(&text[..=colon])
 }
 
 pub(super) fn find(text: &[u8], part: &[u8]) -> Option<usize> {
