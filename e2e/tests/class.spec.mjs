@@ -10,12 +10,12 @@ import { proposedColumns } from "../../web/teaching/class/columns.js";
 import { asFile, asText } from "../../web/teaching/class/export.js";
 import { readList } from "../../web/teaching/class/list.js";
 import { namesDiffer } from "../../web/teaching/class/names.js";
-import { summarize } from "../../web/teaching/class/report.js";
+import { buildReport, summarize } from "../../web/teaching/class/report.js";
 import { resultsOf } from "../../web/teaching/class/results.js";
 import { inOrder, startingWith, t } from "../support/texts.mjs";
+import { FREE_TEXTS } from "./class/free-text.mjs";
 import { IDENTITIES } from "./class/identities.mjs";
-import { MESSAGES } from "./class/messages.mjs";
-import { CHATS, CORRECTIONS, EXPORTS } from "./class/systems.mjs";
+import { CHATS, EXPORTS } from "./class/systems.mjs";
 import { TABLES } from "./class/tables.mjs";
 import { Playground, expect, isolated } from "./playground.mjs";
 
@@ -33,16 +33,16 @@ const isWhole = (fragment) => [HOMEWORK, ONE_MOVE, TWO_MOVES, UNSOLVED].map(frag
 /** Joins a sample's lines and fills in its links. */
 const textOf = (lines) => lines.join("\n").replaceAll("{link}", ONE_MOVE).replaceAll("{homework}", HOMEWORK);
 
-/** Each row's result, with the proposed columns. `signatures` maps a link to the name that it is signed with. */
+/** Each row's result, with the proposed columns. `signatures` maps a link to its name and ID. */
 async function resultsFor(text, signatures = {}) {
   const grades = new Map();
   for (const link of [HOMEWORK, ONE_MOVE, TWO_MOVES, UNSOLVED]) {
     const verdict = [ONE_MOVE, TWO_MOVES].includes(link) ? "solved" : "unsolved";
-    grades.set(fragmentOf(link), { verdict, name: signatures[link] });
+    grades.set(fragmentOf(link), { verdict, name: "", id: "", ...signatures[link] });
   }
   const list = await readList(text, isWhole);
   const hasHomework = true;
-  return resultsOf(list, proposedColumns(list.kinds), grades, hasHomework);
+  return resultsOf(list, proposedColumns(list), grades, hasHomework);
 }
 
 /** Each student's best result. */
@@ -57,13 +57,13 @@ async function verdictsFor(text) {
 }
 
 /** Writes a result as the samples' `names` do. */
-function describe({ name, grade, status }) {
-  if (status === "unclear") return "(unclear sender)";
-  return grade ? name : `${name} (no link)`;
-}
+const describe = ({ name, grade }) => (grade ? name : `${name} (no link)`);
+
+/** Stands in for the texts. */
+const words = (...nameAndArguments) => nameAndArguments.join(" ");
 
 test("each link goes to its student", async () => {
-  for (const [sample, { lines, names }] of Object.entries({ ...TABLES, ...MESSAGES })) {
+  for (const [sample, { lines, names }] of Object.entries({ ...TABLES, ...FREE_TEXTS })) {
     const results = await resultsFor(textOf(lines));
 
     const studentRows = results.filter(({ status }) => status !== "remark");
@@ -71,7 +71,7 @@ test("each link goes to its student", async () => {
   }
 });
 
-test("the ID decides who a student is, or else the email, or else the name", async () => {
+test("rows are one student’s only if no identifying column disagrees", async () => {
   for (const [sample, { lines, rowsPerStudent }] of Object.entries(IDENTITIES)) {
     const students = await studentsIn(textOf(lines));
 
@@ -79,22 +79,22 @@ test("the ID decides who a student is, or else the email, or else the name", asy
   }
 });
 
-test("a count that rests on names alone says which column to check", async () => {
-  const joined = (column) => [`total_joined_by_name 1 ${column}`];
-  const separated = (column) => [`total_separated_without_id 2 ${column}`];
+test("doubtful pairs are pointed out, with the columns to check", async () => {
+  const joined = ["total_joined_by_name 1"];
+  const separated = (column) => [`total_separated_by 2 ${column}`];
   for (const [header, first, second, doubts] of [
-    ["Last name,Middle", "Okafor,B.", "Okafor,T.", joined("Middle")],
-    ["Nom,Compte,Date", "Léa Roy,lroy,2026-12-24 20:10", "Léa Roy,lroy7,2026-12-24 20:15", joined("Compte")],
-    ["Name,Date", "Bo Wu,2026-12-24 20:10", "Bo Wu,2026-12-24 20:15", joined("Date")],
-    ["Name,Student ID", "Bo Wu,2023001", "Bo Wu,", joined("Student ID")],
+    ["Last name,Middle", "Okafor,B.", "Okafor,T.", separated("Middle")],
+    ["Nom,Compte,Date", "Léa Roy,lroy,2026-12-24 20:10", "Léa Roy,lroy7,2026-12-24 20:15", separated("Compte")],
+    ["Name,Date", "Bo Wu,2026-12-24 20:10", "Bo Wu,2026-12-24 20:15", joined],
+    ["Name,Student ID", "Bo Wu,2023001", "Bo Wu,", separated("Student ID")],
     ["Name,Section", "Bo Wu,A", "Bo Wu,B", separated("Section")],
     ["Name,Email", "Bo Wu,bo@example.org", "Bo Wu,wu@example.org", separated("Email")],
-    ["Name,Desk", "Bo Wu,left", "bo wu,Left", []],
+    ["Name,Email", "Bo Wu,bo@example.org", "Ann Lee,bo@example.org", separated("Name")],
+    ["Name,Desk", "Bo Wu,left", "bo wu,Left", joined],
     ["Name,Student ID,Desk", "Bo Wu,2023001,left", "Bo Wu,2023001,right", []],
-    ["Name,Student ID", "Bo Wu,2023001", "Bo Wu,2023002", []],
+    ["Name,Student ID", "Bo Wu,2023001", "Ann Lee,2023002", []],
   ]) {
     const text = `${header},Link\n${first},${ONE_MOVE}\n${second},${UNSOLVED}`;
-    const words = (...nameAndArguments) => nameAndArguments.join(" ");
 
     const summary = summarize(await readList(text, isWhole), await resultsFor(text), true, words);
 
@@ -116,34 +116,62 @@ test("an export counts a second attempt once, and namesakes separately", async (
   }
 });
 
-test("in a chat, a link belongs to its sender, whatever the message says", async () => {
-  for (const [program, format] of Object.entries(CHATS)) {
-    for (const correction of CORRECTIONS) {
-      const messages = [
-        { name: "Dr. Wu", text: `Send me your link\n${HOMEWORK}` },
-        { name: "Ann Lee", text: UNSOLVED },
-        { name: "bo_99 🌱", text: `${UNSOLVED} thanks!` },
-        { name: "Ann Lee", text: correction + ONE_MOVE },
-        { name: "王伟", text: "Is it due today?" },
-        { name: "Dr. Wu", text: "Yes" },
-      ];
-      const chat = messages.map(({ name, text }) => format.replace("NAME", name).replace("TEXT", text)).join("\n");
+/** A chat in a program's format. Everybody writes under the same nickname, so only the links tell them apart. */
+const chatOf = (format, messages) =>
+  messages.map((text) => format.replace("NAME", "me").replace("TEXT", text)).join("\n");
 
-      // The verdicts are Bo's, Ann's and 王伟's, in the order of their best rows. The teacher has none.
-      expect.soft(await verdictsFor(chat), `${program}: ${correction}`).toEqual(["unsolved", "solved", "no link"]);
+test("in free text, links merge only if their names and IDs agree", async () => {
+  const ann = { name: "Ann Lee", id: "17" };
+  for (const [program, format] of Object.entries(CHATS)) {
+    const chat = chatOf(format, ["Send me your link", UNSOLVED, "Is it due today?", `sorry, ${ONE_MOVE}`]);
+    for (const [first, second, verdicts] of [
+      [ann, { name: "ann  lee", id: "17" }, ["solved"]],
+      [{ name: "Ann Lee" }, { name: "Ann Lee" }, ["solved"]],
+      [ann, { name: "Ann Lee", id: "23" }, ["unsolved", "solved"]],
+      [ann, { name: "Ann Lee" }, ["unsolved", "solved"]],
+      [ann, { name: "Bo Wu", id: "17" }, ["unsolved", "solved"]],
+      [ann, {}, ["unsolved", "solved"]],
+      [{}, {}, ["unsolved", "solved"]],
+    ]) {
+      const students = await studentsIn(chat, { [UNSOLVED]: first, [ONE_MOVE]: second });
+
+      const found = students.map(({ grade }) => grade?.verdict);
+      expect.soft(found, `${program}: ${JSON.stringify([first, second])}`).toEqual(verdicts);
     }
   }
 });
 
-test("the name in a link wins over a guess, unless the link may be a copy", async () => {
-  const text = `Hi Professor\n${UNSOLVED}\nAnn\n${ONE_MOVE}\nBo\n${ONE_MOVE}`;
+test("an unsigned link is never merged, not even with itself", async () => {
+  for (const [sample, { lines, names }] of Object.entries(FREE_TEXTS)) {
+    expect.soft(await studentsIn(textOf(lines)), sample).toHaveLength(names.length);
+  }
+});
 
-  const results = await resultsFor(text, { [UNSOLVED]: "Cy", [ONE_MOVE]: "Ann" });
+test("links tell apart the rows of a table that doesn’t", async () => {
+  const signatures = { [UNSOLVED]: { name: "Bo Wu", id: "17" }, [ONE_MOVE]: { name: "Bo Wu", id: "23" } };
+  for (const column of ["Name,Bo Wu", "Timestamp,12/24 8:15"]) {
+    const [heading, cell] = column.split(",");
+    const text = [`${heading},Link`, ...[UNSOLVED, ONE_MOVE, ONE_MOVE].map((link) => `${cell},${link}`)].join("\n");
 
-  expect(results).toMatchObject([
-    { name: "Cy", hasOtherName: false },
-    { name: "Ann", hasOtherName: false },
-    { name: "Bo", hasOtherName: true },
+    const students = await studentsIn(text, signatures);
+
+    expect(students, heading).toMatchObject([{ submissions: 1 }, { submissions: 2 }]);
+  }
+});
+
+test("the export keeps each row’s own name and result", async () => {
+  const text = `Ann: ${UNSOLVED}\nBo: ${ONE_MOVE}\nCy: ${ONE_MOVE}\nDi: ${TWO_MOVES}`;
+  const bo = { name: "Bo Wu", id: "23" };
+  const results = await resultsFor(text, { [UNSOLVED]: bo, [ONE_MOVE]: bo });
+
+  const { headings, rows } = buildReport(await readList(text, isWhole), results, words);
+
+  const columns = ["name", "id", "label", "result", "counted"].map((heading) => headings.indexOf(heading));
+  expect(rows.map((cells) => columns.map((column) => cells[column]))).toEqual([
+    ["Bo Wu", "23", "Ann", "unsolved", "0"],
+    ["Bo Wu", "23", "Bo", "solved", "1"],
+    ["Bo Wu", "23", "Cy", "solved", "0"],
+    ["Di", "", "", "solved", "1"],
   ]);
 });
 
@@ -156,8 +184,8 @@ test("a link is rejoined wherever it breaks, and the next name is left alone", a
 
       const cells = rows.map((row) => row.cells);
       expect(cells, `at ${at}`).toEqual([
-        ["Ann", ONE_MOVE],
-        ["Bo", TWO_MOVES],
+        ["Ann", "", ONE_MOVE],
+        ["Bo", "", TWO_MOVES],
       ]);
     }
   }
@@ -171,16 +199,9 @@ test("names agree despite their order, initials, accents and IDs", () => {
 
   expect(namesDiffer("Ann Lee", "Ann Kim")).toBe(true);
   expect(namesDiffer("王伟", "王伟杰")).toBe(true);
-});
-
-test("a greeting that is taken for a name never merges two students", async () => {
-  for (const greeting of ["早上好 ", ""]) {
-    const text = [ONE_MOVE, TWO_MOVES, ONE_MOVE, TWO_MOVES].map((link) => greeting + link).join("\n");
-
-    const students = await studentsIn(text, { [ONE_MOVE]: "Ann", [TWO_MOVES]: "Bo" });
-
-    expect(students, greeting).toHaveLength(2);
-  }
+  expect(namesDiffer("Li Li", "Li Wei")).toBe(true);
+  expect(namesDiffer("Student S", "Student T")).toBe(true);
+  expect(namesDiffer("राम", "रीमा")).toBe(true);
 });
 
 test("formulas stay text, whichever separator a spreadsheet splits on", () => {
@@ -205,13 +226,16 @@ test("formulas stay text, whichever separator a spreadsheet splits on", () => {
   }
 });
 
-/** Drops a CSV file onto the page. Each character of `bytes` is one byte of the file. */
-function dropFile(page, bytes) {
-  return page.evaluate((text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([Uint8Array.from(text, (byte) => byte.charCodeAt(0))], "class.csv"));
-    dispatchEvent(new DragEvent("drop", { dataTransfer }));
-  }, bytes);
+/** Drops a file onto the page. Each character of `bytes` is one byte of the file. */
+function dropFile(page, bytes, name = "class.csv") {
+  return page.evaluate(
+    ([text, name]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([Uint8Array.from(text, (byte) => byte.charCodeAt(0))], name));
+      dispatchEvent(new DragEvent("drop", { dataTransfer }));
+    },
+    [bytes, name],
+  );
 }
 
 isolated("a survey's export with JSON in its header is a class list", async ({ page }) => {
@@ -232,9 +256,9 @@ isolated("the teacher sees and changes the columns that identify a student", asy
   const text = `Week 3\nStudent ID;Name;Link\n017;Wei Wang;${UNSOLVED}\n023;Wei Wang;${ONE_MOVE}`;
   await dialog.getByLabel(t("class.list")).fill(text);
   await expect(dialog).toContainText(
-    inOrder(t("class.total_solved", 1, 2), t("class.total_namesakes", 2), t("class.total_remarks", 1)),
+    inOrder(t("class.total_solved", 1, 2), t("class.total_separated_by", 2, "Student ID"), t("class.total_remarks", 1)),
   );
-  await expect(dialog.locator("tbody tr").first()).toContainText(t("class.namesake"));
+  await expect(dialog.locator("tbody tr").first()).toContainText(t("class.separated_by", "Student ID"));
 
   await dialog.getByRole("checkbox", { name: "Student ID" }).uncheck();
   await expect(dialog).toContainText(t("class.total_solved", 1, 1));
@@ -270,15 +294,20 @@ isolated("the export keeps the columns that are not shown, and marks the row tha
   await expect(dialog.locator("tbody tr")).toContainText(["9 mins", "2 mins"]);
 });
 
-isolated("different names under one ID are pointed out, and another column separates them", async ({ page }) => {
+isolated("a file that is no text replaces the grades with an error in the dialog", async ({ page }) => {
   const { host } = await Playground.open(page, "index.html#class");
   const dialog = host.getByRole("dialog");
-  await dialog.getByLabel(t("class.list")).fill(`Class,Student ID,Name,Link\nA,5,Ann,${UNSOLVED}\nB,5,Bo,${ONE_MOVE}`);
-  await expect(dialog).toContainText(inOrder(t("class.total_solved", 1, 1), t("class.total_several_names", 1)));
-  await expect(dialog.locator("tbody tr").first()).toContainText(t("class.several_names", "Ann / Bo"));
+  const signatures = { "class.xlsx": "PK\x03\x04\x14\0\x06\0", "class.xls": "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1\0\0" };
+  for (const [name, bytes] of Object.entries(signatures)) {
+    await dialog.getByLabel(t("class.list")).fill(`Ann,${ONE_MOVE}`);
+    await expect(dialog).toContainText(t("class.total_solved", 1, 1));
+    await expect(dialog.getByRole("alert")).toHaveCount(0);
 
-  await dialog.getByRole("checkbox", { name: "Class" }).check();
-  await expect(dialog).toContainText(t("class.total_solved", 1, 2));
+    await dropFile(page, bytes, name);
+
+    await expect(dialog.getByRole("alert")).toHaveText(t("class.not_text", name));
+    await expect(dialog.locator("tbody tr")).toHaveCount(0);
+  }
 });
 
 isolated("a file that is not UTF-8 keeps its names, and its encoding can be corrected @firefox", async ({ page }) => {

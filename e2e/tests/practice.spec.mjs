@@ -1,8 +1,10 @@
 // Puzzles and predictions on the page. What counts as solved is tested without a browser, in `raft-sim` and
 // `playground-session`.
 
+import { deflateRawSync } from "node:zlib";
+
 import { ANY, inOrder, t } from "../support/texts.mjs";
-import { expect, Playground, test } from "./playground.mjs";
+import { expect, Playground, isolated, test } from "./playground.mjs";
 
 const panel = (playground) => playground.host.locator(".example");
 
@@ -96,5 +98,34 @@ test("a solved built-in puzzle asks for a name on the full page, but not in an e
     await playground.button(t("controls.play")).click();
     await expect(panel(playground)).toContainText(t("practice.solved_in", 1));
     await expect(playground.button(t("lesson.sign")), address).toHaveCount(signButtons);
+  }
+});
+
+isolated("handing in needs a name, and shows the remembered one even after a classmate’s link", async ({ page }) => {
+  async function solveAndHandIn(address) {
+    await page.goto("about:blank");
+    const playground = await Playground.openPaused(page, address);
+    await playground.hurry();
+    await playground.shape(1).click();
+    await playground.button(t("controls.play")).click();
+    await playground.button(t("practice.copy_solution")).click();
+    return {
+      name: playground.host.getByLabel(t("lesson.your_name"), { exact: true }),
+      id: playground.host.getByLabel(t("lesson.your_id")),
+      confirm: playground.button(t("lesson.confirm_hand_in")),
+    };
+  }
+
+  const first = await solveAndHandIn("index.html#puzzle=next-in-line");
+  await expect(first.confirm).toBeDisabled();
+  await first.name.fill("Ann Lee");
+  await first.id.fill("017");
+  await expect(first.confirm).toBeEnabled();
+
+  const classmate = `&by=b1.${deflateRawSync("Bo Wu\t\t023\n").toString("base64url")}`;
+  for (const suffix of ["", classmate]) {
+    const { name, id } = await solveAndHandIn(`index.html#puzzle=next-in-line${suffix}`);
+    await expect(name).toHaveValue("Ann Lee");
+    await expect(id).toHaveValue("017");
   }
 });

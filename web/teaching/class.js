@@ -9,7 +9,7 @@ import classTexts from "texts:class";
 import { wordsOf } from "../element/words.js";
 import { html } from "../element/dom.js";
 import css from "./class.css";
-import { incidentalColumns, proposedColumns } from "./class/columns.js";
+import { hiddenColumns, proposedColumns } from "./class/columns.js";
 import { linksIn } from "./class/links.js";
 import { readList } from "./class/list.js";
 import { buildReport, summarize } from "./class/report.js";
@@ -36,7 +36,8 @@ export class ClassDialog {
   #homeworkField = html("input", { spellcheck: "false", autocomplete: "off" });
   #homeworkLink;
   #homeworkStatus = html("p", { class: "hint", "aria-live": "polite" });
-  #encodingNote = html("p");
+  /** About the file that the list came from: that its encoding was guessed, or that it cannot be read. */
+  #fileNote = html("p");
   #listField = html("textarea", { rows: "6", wrap: "off", spellcheck: "false", autocomplete: "off" });
   #status = html("p", { role: "status" });
   #columnBoxes = html("div");
@@ -63,7 +64,7 @@ export class ClassDialog {
     adoptSheet(dialog, css);
     this.#listField.addEventListener("input", () => {
       // The text no longer matches the file, so choosing another encoding would undo the edit.
-      this.#encodingNote.replaceChildren();
+      this.#fileNote.replaceChildren();
       this.#regrade();
     });
     this.#homeworkField.addEventListener("input", () => this.#regrade());
@@ -92,11 +93,14 @@ export class ClassDialog {
   }
 
   /** @param {import("../element/web.js").ClassFile} file */
-  #loadFile({ text, guessed }) {
+  #loadFile({ text, guessed, refusedName }) {
     this.#listField.value = text;
-    this.#encodingNote.replaceChildren();
+    this.#fileNote.replaceChildren();
+    if (refusedName !== undefined) {
+      this.#fileNote.append(html("span", { class: "wrong", role: "alert" }, this.#words("not_text", refusedName)));
+    }
     if (!guessed) return;
-    this.#encodingNote.append(encodingMenu(guessed, this.#words, (decoded) => this.#fill(this.#listField, decoded)));
+    this.#fileNote.append(encodingMenu(guessed, this.#words, (decoded) => this.#fill(this.#listField, decoded)));
   }
 
   /** @type {(field: { value: string }, text: string) => void} */
@@ -134,7 +138,7 @@ export class ClassDialog {
       this.#homeworkStatus,
       html("p", {}, words("intro")),
       this.#listField,
-      this.#encodingNote,
+      this.#fileNote,
       this.#columnBoxes,
       this.#status,
       this.#results,
@@ -204,13 +208,12 @@ export class ClassDialog {
       const results = resultsOf(list, columns, grades, hasHomework);
       const table = buildReport(list, results, words);
       this.#status.textContent = summarize(list, results, hasHomework, words);
-      const shown = createTable(table, incidentalColumns(list.kinds, columns), results, words);
+      const shown = createTable(table, hiddenColumns(list.kinds, columns), results, words);
       this.#results.replaceChildren(createExportBar(table, separator, words), ...shown);
     };
 
     const firstRow = JSON.stringify([list.headings ?? list.rows[0].cells, list.kinds]);
-    const checked =
-      this.#columnChoice?.firstRow === firstRow ? this.#columnChoice.columns : proposedColumns(list.kinds);
+    const checked = this.#columnChoice?.firstRow === firstRow ? this.#columnChoice.columns : proposedColumns(list);
     const boxes = identifyingBoxes(list, checked, words, (columns) => {
       this.#columnChoice = { firstRow, columns };
       showResults(columns);
@@ -220,7 +223,7 @@ export class ClassDialog {
   }
 
   /**
-   * Passes the link in the homework field to the grader and shows the outcome. Returns whether it names a puzzle.
+   * Passes the link in the homework field to the grader and shows the outcome. Returns whether it is homework.
    * @param {Grader} grader
    */
   #setHomework(grader) {

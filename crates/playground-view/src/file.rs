@@ -22,15 +22,19 @@ pub enum OpenedFile {
 }
 
 impl OpenedFile {
-    /// Like [`OpenedFile::identify`], for a file that was dropped on the class list: any text is `Other`.
-    pub fn as_text(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<(OpenedFile, Option<String>), Text> {
-        match decode(bytes, decoder, guess) {
-            Ok(decoded) if !decoded.text.contains(ARCHIVE_MARKS) => Ok((
-                OpenedFile::Other(decoded.text),
-                decoded.is_guess.then_some(decoded.encoding),
-            )),
-            _ => OpenedFile::identify(bytes, decoder, guess),
+    /// Like [`OpenedFile::identify`], for a file that was dropped on the class list. Any text is `Other`, and anything
+    /// else is `Trace`, which the list refuses.
+    pub fn as_text(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> (OpenedFile, Option<String>) {
+        let (text, guessed_encoding) = match decode(bytes, decoder, guess) {
+            Ok(decoded) => (decoded.text, decoded.is_guess.then_some(decoded.encoding)),
+            // The links are ASCII, and a damaged name matches nothing.
+            Err(_) => (String::from_utf8_lossy(bytes).into_owned(), None),
+        };
+        let is_document = DOCUMENT_MARKS.iter().any(|mark| text.contains(mark));
+        if is_document || text.contains(ARCHIVE_MARKS) || text.contains('\0') {
+            return (OpenedFile::Trace, None);
         }
+        (OpenedFile::Other(text), guessed_encoding)
     }
 
     /// Identifies a file, and also returns its encoding if that had to be guessed. Fails if a scenario or a document

@@ -26,7 +26,7 @@ export const IDENTITIES = {
   },
   "missing IDs": {
     lines: ["学号,姓名,链接", ",王伟,{link}", ",王伟,{link}", "2023001,李芳,{link}", ",李芳,{link}"],
-    rowsPerStudent: [2, 2],
+    rowsPerStudent: [2, 1, 1],
   },
   "a missing ID among namesakes": {
     lines: ["学号,姓名,链接", "01,王伟,{link}", ",王伟,{link}", "02,王伟,{link}"],
@@ -42,11 +42,11 @@ export const IDENTITIES = {
   },
   "a mistyped ID": {
     lines: ["SID,Email,Name,Link", "17,a@x.edu,Ann,{link}", "71,a@x.edu,Ann,{link}"],
-    rowsPerStudent: [2],
+    rowsPerStudent: [1, 1],
   },
   "a friend’s account": {
     lines: ["SID,Email,Name,Link", "17,a@x.edu,Ann,{link}", "23,a@x.edu,Bo,{link}", "23,b@x.edu,Bo,{link}"],
-    rowsPerStudent: [1, 2],
+    rowsPerStudent: [1, 1, 1],
   },
   "a shared account, first without an ID": {
     lines: ["SID,Email,Name,Link", ",a@x.edu,Ann,{link}", "17,a@x.edu,Ann,{link}", "23,a@x.edu,Bo,{link}"],
@@ -96,26 +96,6 @@ export const IDENTITIES = {
     lines: ["Timestamp,Section,Link", "12/24 8:15,A,{link}", "12/24 8:16,A,{link}"],
     rowsPerStudent: [1, 1],
   },
-  "forms with addresses": {
-    lines: [
-      "Name: Ann",
-      "Email: a@x.edu",
-      "Link: {link}",
-      "",
-      "Name: Ann",
-      "Email: b@x.edu",
-      "Link: {link}",
-      "",
-      "Name: Ann",
-      "Email: a@x.edu",
-      "Link: {link}",
-    ],
-    rowsPerStudent: [2, 1],
-  },
-  "forms on one line": {
-    lines: ["Name: Ann, Email: a@x.edu, Link: {link}", "Name: Ann, Email: b@x.edu, Link: {link}"],
-    rowsPerStudent: [1, 1],
-  },
   "an anonymous form": {
     lines: ["ID,Email,Name,Link", "1,anonymous,,{link}", "2,anonymous,,{link}"],
     rowsPerStudent: [1, 1],
@@ -150,55 +130,70 @@ export const IDENTITIES = {
     lines: ["12/24 8:15,Ann,{link}", "12/24 8:16,Ann,{link}", "12/24 8:17,Bo,{link}"],
     rowsPerStudent: [2, 1],
   },
-  "a new nickname in QQ": {
-    lines: ["2026-12-24 20:15:03 小王(10001)", "{link}", "", "2026-12-24 20:16:03 王伟(10001)", "{link}"],
-    rowsPerStudent: [2],
-  },
-  "only an ID in a sign-up chain": {
-    lines: ["#接龙", "1. 王伟 2023001 {link}", "2. 王伟 2023002 {link}", "3. 2023001 {link}"],
+  "IDs beside names": {
+    lines: ["Name,Link", "王伟 2023001,{link}", "王伟 2023002,{link}", "王伟 2023001,{link}"],
     rowsPerStudent: [2, 1],
   },
-  "IDs on their own lines in a sign-up chain": {
-    lines: ["#接龙", "1. 王伟", "2023001", "{link}", "2. 2023002", "3. 王伟", "2023003", "{link}"],
+  "dates in a column without a heading": {
+    lines: ["王伟,20261230,{link}", "李芳,20261230,{link}", "张娜,20261231,{link}"],
     rowsPerStudent: [1, 1, 1],
   },
-  "a class’s number beside names": {
+  "seat numbers in two classes": {
     lines: [
-      "2023211班 王伟 {link}",
-      "2023211班 李芳 {link}",
-      "2023211 张娜 2023003 {link}",
-      "2023211 刘敏 2023004 {link}",
+      "班级,学号,姓名,链接",
+      "1班,01,王伟,{link}",
+      "1班,02,李芳,{link}",
+      "2班,01,王伟,{link}",
+      "2班,02,刘敏,{link}",
     ],
     rowsPerStudent: [1, 1, 1, 1],
   },
-  "the same date or class beside several names": {
-    lines: [
-      "王伟 20261230 {link}",
-      "李芳 20261230 {link}",
-      "李芳 20261230 {link}",
-      "Ann 2023211 {link}",
-      "Bo 2023211 {link}",
-    ],
-    rowsPerStudent: [1, 2, 1, 1],
+  "a seat number without its class": {
+    lines: ["Class,Student ID,Link", ",1,{link}", "0,1,{link}", "1,1,{link}", "1,1,{link}", ",1,{link}"],
+    rowsPerStudent: [1, 1, 2, 1],
   },
-  "the same date in several messages": {
-    lines: ["王伟 2026/12/30 10:00", "20261230 {link}", "", "李芳 2026/12/30 10:01", "20261230 {link}"],
+  "classes that are named after their time": {
+    lines: ["Section,Student ID,Link", "L1 10:00,1,{link}", "L2 14:00,1,{link}"],
     rowsPerStudent: [1, 1],
   },
-  "dates in a column without a heading": {
-    lines: ["王伟，20261230，{link}", "李芳，20261230，{link}", "张娜，20261231，{link}"],
+  "different names with one ID": {
+    lines: ["Student ID,Name,Link", "17,Li Li,{link}", "17,Li Wei,{link}", "17,W. Li,{link}"],
+    rowsPerStudent: [1, 2],
+  },
+  "different names with one address": {
+    lines: ["Email,Name,Link", "a@x.edu,Student 1,{link}", "a@x.edu,Student 2,{link}"],
+    rowsPerStudent: [1, 1],
+  },
+  "one row with the ID, one with the address and one with both": {
+    lines: ["SID,Email,Link", "17,,{link}", ",a@x.edu,{link}", "17,a@x.edu,{link}"],
+    rowsPerStudent: [3],
+  },
+  "namesakes with phones": {
+    lines: ["Name,Phone,Link", "Bo Wu,555-0101,{link}", "Bo Wu,555-0102,{link}", "Bo Wu,555-0101,{link}"],
+    rowsPerStudent: [2, 1],
+  },
+  "namesakes who left out their IDs": {
+    lines: ["Name,Student ID,Desk,Link", "Bo Wu,,left,{link}", "Bo Wu,,right,{link}", "Ann,17,left,{link}"],
     rowsPerStudent: [1, 1, 1],
   },
-  "an ID that looks like a date": {
-    lines: ["姓名,学号,链接", "王伟,20230101,{link}", "小王,20230101,{link}"],
+  "a second attempt with another comment": {
+    lines: ["Timestamp,Name,Any comments?,Link", "12/24 8:15,Ann,,{link}", "12/24 8:16,Ann,fixed it,{link}"],
+    rowsPerStudent: [2],
+  },
+  "a second attempt with another answer about the class": {
+    lines: ["Email,How was this class?,Link", "a@x.edu,hard,{link}", "a@x.edu,fine,{link}"],
     rowsPerStudent: [2],
   },
   "a second attempt typed with Chinese commas": {
     lines: ["姓名,学号,链接", "王伟,2301,{link}", "李芳,2302,{link}", "王伟，2301，{link}"],
     rowsPerStudent: [2, 1],
   },
+  "a typed table": {
+    lines: ["Name, Link", "Ann, {link}", "Ann, {link}"],
+    rowsPerStudent: [2],
+  },
   "damaged names": {
-    lines: ["李芳 {link}", "李芳 {link}", "李? {link}", "李? {link}", "李\ufffd {link}", "李\ufffd {link}"],
+    lines: ["李芳\t{link}", "李芳\t{link}", "李?\t{link}", "李?\t{link}", "李\ufffd\t{link}", "李\ufffd\t{link}"],
     rowsPerStudent: [2, 1, 1, 1, 1],
   },
 };

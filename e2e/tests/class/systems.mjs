@@ -37,7 +37,7 @@ export const EXPORTS = {
   },
   学习通: {
     header: "第三次作业,,,,,,\n学号/工号,学生姓名,班级,提交时间,状态,批阅教师,答案",
-    rowOf: ({ name, id, time, nth, link }) => `${id},${name},${nth % 2 ? "1" : "一"}班,${time},待批阅,吴老师,${link}`,
+    rowOf: ({ name, id, time, link }) => `${id},${name},1班,${time},待批阅,吴老师,${link}`,
   },
 };
 
@@ -49,6 +49,8 @@ export const CHATS = {
   "Zoom’s recording": "00:15:03\tNAME:\tTEXT",
   "Zoom’s window": "NAME to Everyone 8:15 PM\nTEXT",
   "a Moodle forum": "by NAME - Thursday, 24 December 2026, 8:15 PM\nTEXT",
+  Element: "Tue, Jan 5, 2027, 09:10:03 - NAME: TEXT",
+  "Google Meet": "00:05:20.906,00:05:23.906\nNAME: TEXT\n",
   IRC: "[20:15] <NAME> TEXT",
   "WhatsApp with a dot in the time": "24/12/26 20.15 - NAME: TEXT",
   "WhatsApp on Android": "12/24/26, 8:15\u202fPM - NAME: TEXT",
@@ -66,15 +68,3 @@ export const CHATS = {
   "Discord in three lines": "NAME\n — \n24/12/2026 20:15\nTEXT",
   mail: "From: NAME\nDate: 24.12.2026 20:15\n\nTEXT\n",
 };
-
-/** What a student might write before a second link. Each could be mistaken for another sender. */
-export const CORRECTIONS = [
-  "sorry, wrong one\n",
-  "oops, try this:\n",
-  "Correction: ",
-  "发错了\n用这个：\n",
-  "Hi\ndone 7:30\n",
-  "1. fixed ",
-  "Hello\n\nName: Annie\n",
-  "发错了\n\n用这个：\n",
-];

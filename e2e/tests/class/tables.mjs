@@ -58,8 +58,16 @@ export const TABLES = {
     lines: ["First name,Last name,Link", "Max,Müller,", "Sum,Wong,", "Ann,Lee,{link}"],
     names: ["Max Müller (no link)", "Sum Wong (no link)", "Ann Lee"],
   },
+  "names like titles": {
+    lines: ["Last name,First name,Link", "Week,Ann,", "Count,Bo,", "Lab,Cy,", "Lee,Di,{link}", "Count,1,"],
+    names: ["Week Ann (no link)", "Count Bo (no link)", "Lab Cy (no link)", "Lee Di"],
+  },
+  "a single name like a title": {
+    lines: ["Name,Link", "Week 3,", "Week,", "Mean Sok,", "Ann,{link}", "Count,1"],
+    names: ["Week (no link)", "Mean Sok (no link)", "Ann"],
+  },
   "a grade book": {
-    lines: ["Student,ID,Link", "    Points Possible,,10", '"Lee, Ann",1001,{link}'],
+    lines: ["Student,ID,Link", "    Points Possible,,10", '"Lee, Ann",1001,{link}', '"Student, Test",1002,'],
     names: ["Lee, Ann 1001"],
   },
   "a title with the homework": {

@@ -124,20 +124,23 @@ async function solvePuzzle(student, stop) {
   await student.button(t("lesson.sign")).click();
   await student.page.keyboard.type("Ann 王");
   await student.page.keyboard.press("Tab");
+  await student.page.keyboard.type("2027001");
+  await student.page.keyboard.press("Tab");
 
   // These letters are shortcuts outside the field. The "=" would start a formula in a spreadsheet.
   await student.page.keyboard.type("=S2 times out first, w x f.");
   await stop("the name and the answer", student.page);
   await student.page.reload();
   await expect(student.guide, "a reload keeps the move and the name").toContainText(
-    inOrder(t("practice.moves", 1, 2), "Ann 王"),
+    inOrder(t("practice.moves", 1, 2), "Ann 王 2027001"),
   );
 
   await student.timeOut(2);
   await student.button(t("controls.play")).click();
   await expect(student.guide).toContainText(t("practice.solved_in", 2));
   await stop("the solved puzzle", student.page);
-  const solution = await student.copy(t("practice.copy_solution"));
+  await student.button(t("practice.copy_solution")).click();
+  const solution = await student.copy(t("lesson.confirm_hand_in"));
   return { unfinished, solution };
 }
 
@@ -185,7 +188,7 @@ async function gradeClass(teacher, { task, unfinished, solution }, stop) {
     inOrder(grade(t("class.solved"), 2) + t("class.other_name", "Ann 王"), sameRun),
   );
   await expect(row("Row 1")).toContainText(
-    inOrder(grade(t("class.solved"), 2), "Ann 王=S2 times out first", "Hand over to S2"),
+    inOrder(grade(t("class.solved"), 2), "Ann 王2027001=S2 times out first", "Hand over to S2"),
   );
   await expect(row("Row 2")).toContainText(inOrder(grade(t("class.unsolved"), 1), "Hand over to S2"));
   await expect(row("Row 3")).toContainText(t("class.different"));
@@ -210,7 +213,7 @@ async function exportGrades(teacher) {
   expect(csv).toMatch(
     inOrder(
       startingWith(`\ufeffName,Link,${t("class.result")},`),
-      /\r\nRow 1,.*,Ann 王,"'=S2 times out first, w x f\."/,
+      /\r\nRow 1,.*,Ann 王,2027001,"'=S2 times out first, w x f\."/,
     ),
   );
 }
@@ -224,7 +227,7 @@ async function reviewSolution(teacher) {
     classRow(teacher, "Row 1").getByRole("link").click(),
   ]);
   await expect(new Visitor(opened).guide).toContainText(
-    inOrder(t("practice.solved_in", 2), t("practice.own_link_checked"), "Ann 王 · =S2 times out first"),
+    inOrder(t("practice.solved_in", 2), t("practice.own_link_checked"), "Ann 王 2027001 · =S2 times out first"),
   );
 
   await opened.close();

@@ -41,8 +41,11 @@ journey("three puzzles in a row", async ({ page, stop, stranger }) => {
   await expect(guide).toContainText(inOrder(t("practice.moves", 1, 1), "Make S3 the leader", t("examples.to_play")));
   await playUntilSolved(1);
   await expect(guide.getByRole("img", { name: t("first_steps.done") })).toBeAttached();
-  const link = await student.copy(t("practice.copy_solution"));
+  await student.button(t("practice.copy_solution")).click();
+  await page.keyboard.type("Ann");
+  const link = await student.copy(t("lesson.confirm_hand_in"));
   await stop("a copied solution");
+  await student.closeMenu();
 
   await openNextPuzzle("A tie");
   await student.shape(1).click({ button: "right" });
@@ -69,7 +72,7 @@ journey("three puzzles in a row", async ({ page, stop, stranger }) => {
 
   const friend = await Visitor.arrive(await stranger(), link);
   await expect(friend.guide).toContainText(inOrder(t("practice.solved_in", 1), t("practice.link_checked")));
-  await expect(friend.page).toHaveURL(link);
+  await expect(friend.page).toHaveURL(link.split("&by=")[0]);
   await stop("a solution from a link", friend.page);
 
   // The same moves do not count for another puzzle.

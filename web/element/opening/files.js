@@ -21,30 +21,64 @@ const TITLE = /^[ \t]*(title|[标標][题題])[ \t]*[:：]/im;
  * @param {Opener} opener
  */
 export async function openFile(file, opener) {
+  if (opener.isClassListOpen) return openInClassList(file, opener);
+
   const openAsTrace = () => openTraceBlob(file.name, file, opener);
   if (await isImage(file)) return opener.openImage(file.name, sourceIn(await file.slice(0, IMAGE_BYTES_MAX).text()));
   if (file.size > SHORT_FILE_BYTES_MAX && (await isScenario(file))) return opener.refuseScenario(file.name);
 
   // An unreadable file also goes to the trace reader, which reports the error.
-  const buffer = file.size <= SHORT_FILE_BYTES_MAX && (await file.arrayBuffer().catch(() => undefined));
-  if (!buffer) return openAsTrace();
+  const bytes = await shortContentOf(file);
+  if (!bytes) return openAsTrace();
 
-  const bytes = new Uint8Array(buffer);
   // The program decodes the bytes, and calls either `scenario` or `other` with the text.
   return opener.openShortFile({
     bytes,
-    isClassList: opener.isClassListOpen,
-    decode: (label) => new TextDecoder(label, { fatal: true }).decode(buffer),
+    isClassList: false,
+    decode: decoderOf(bytes),
     scenario: (text) => opener.openScenario(text),
     other(text, encoding) {
       // Each of these opens the text and returns true if it recognizes the format.
-      if (!opener.isClassListOpen && openTraceLink(text, opener)) return;
-      if (opener.tryOpenClassList({ text, guessed: encoding ? { bytes, encoding } : undefined })) return;
+      if (openTraceLink(text, opener)) return;
+      if (opener.tryOpenClassList(classFile(text, bytes, encoding))) return;
       if (opener.tryOpenLink(text)) return;
       openAsTrace();
     },
   });
 }
+
+/**
+ * While the class list is open, every file is for it. An error anywhere else would be hidden behind its dialog.
+ * @type {(file: File, opener: Opener) => Promise<void>}
+ */
+async function openInClassList(file, opener) {
+  const refuse = () => opener.openClassList({ text: "", refusedName: file.name });
+  const bytes = await shortContentOf(file);
+  if (!bytes || (await isImage(file))) return refuse();
+
+  return opener.openShortFile({
+    bytes,
+    isClassList: true,
+    decode: decoderOf(bytes),
+    scenario: refuse,
+    other: (text, encoding) => (text ? opener.openClassList(classFile(text, bytes, encoding)) : refuse()),
+  });
+}
+
+/**
+ * Undefined if the file is long or cannot be read.
+ * @param {File} file
+ */
+async function shortContentOf(file) {
+  const buffer = file.size <= SHORT_FILE_BYTES_MAX && (await file.arrayBuffer().catch(() => undefined));
+  return buffer ? new Uint8Array(buffer) : undefined;
+}
+
+/** @type {(bytes: Uint8Array) => (label: string) => string} */
+const decoderOf = (bytes) => (label) => new TextDecoder(label, { fatal: true }).decode(bytes);
+
+/** @type {(text: string, bytes: Uint8Array, encoding?: string) => import("../web.js").ClassFile} */
+const classFile = (text, bytes, encoding) => ({ text, guessed: encoding ? { bytes, encoding } : undefined });
 
 /** @param {File} file */
 function beginningOf(file) {
@@ -119,6 +153,7 @@ function openPasted(event, opener) {
 
   const [file] = event.clipboardData?.files ?? [];
   const text = event.clipboardData?.getData("text/plain") ?? "";
-  if (file) openFile(file, opener);
+  // A spreadsheet copies its cells as an image too.
+  if (file && !(opener.isClassListOpen && text.trim())) openFile(file, opener);
   else if (text.trim()) openFile(new File([text], "clipboard"), opener);
 }

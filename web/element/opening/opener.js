@@ -303,17 +303,21 @@ export class Opener {
   }
 
   /**
-   * Opens a text as a class list if that is open already, or if the text has several links, or the same link on several
-   * lines. Returns whether it did.
+   * Opens a text as a class list if it has several links, or the same link on several lines. Returns whether it did.
    * @param {import("../web.js").ClassFile} file
    */
   tryOpenClassList(file) {
     const lines = repairLink(file.text).split(/[\r\n]/);
     const links = lines.flatMap((line) => [...new Set(line.match(LINK_FRAGMENT))]);
-    if (!file.text || (!this.isClassListOpen && links.length < 2)) return false;
+    if (links.length < 2) return false;
 
-    this.#instance.whenReady(() => openClass(this.#instance, file));
+    this.openClassList(file);
     return true;
+  }
+
+  /** @param {import("../web.js").ClassFile} file */
+  openClassList(file) {
+    this.#instance.whenReady(() => openClass(this.#instance, file));
   }
 
   /**

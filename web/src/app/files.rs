@@ -15,16 +15,12 @@ pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
     let bytes = property(&file, "bytes").unchecked_into::<Uint8Array>().to_vec();
     let likely_encoding = property(&file, "guess").as_string().unwrap_or_default();
     let is_class_list = property(&file, "isClassList").is_truthy();
-    let identify = if is_class_list {
-        OpenedFile::as_text
+    let decoder = |encoding: &str, _: &[u8]| call_method(&file, "decode", encoding)?.as_string();
+    let identified = if is_class_list {
+        Ok(OpenedFile::as_text(&bytes, &decoder, &likely_encoding))
     } else {
-        OpenedFile::identify
+        OpenedFile::identify(&bytes, &decoder, &likely_encoding)
     };
-    let identified = identify(
-        &bytes,
-        &|encoding, _| call_method(&file, "decode", encoding)?.as_string(),
-        &likely_encoding,
-    );
 
     match identified {
         Ok((OpenedFile::Scenario(text), guessed_encoding)) => {

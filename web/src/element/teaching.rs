@@ -81,7 +81,7 @@ impl Grader {
         to_js(&self.0.puzzles())
     }
 
-    /// Sets the puzzle that all links are graded against. Returns its title, or `None` if this link has no puzzle.
+    /// Sets the puzzle or the task that all links are for. Returns its title, or `None` if this link has neither.
     #[wasm_bindgen(js_name = setHomework)]
     pub fn set_homework(&mut self, link: &str) -> Option<String> {
         self.0.set_homework(link)

@@ -1,9 +1,9 @@
-//! The name and the written answer that a student adds to a solution or to homework.
+//! The form in which a student hands in a solution or homework: with a name, and perhaps an ID and a written answer.
 
 use std::rc::Rc;
 
 use playground_session::lesson::{HandIn, NOTE_MAX, TITLE_MAX};
-use playground_text::lesson as words;
+use playground_text::{Text, lesson as words};
 use yew::prelude::*;
 
 use crate::menus::share::{self, ShareStatus};
@@ -17,7 +17,9 @@ pub(crate) fn summary(hand_in: &HandIn, ui: &Ui) -> Html {
     } else {
         words::change_hand_in()
     };
-    let separator = if hand_in.name.is_empty() || hand_in.answer.is_empty() {
+    let student = format!("{} {}", hand_in.name, hand_in.id);
+    let student = student.trim();
+    let separator = if student.is_empty() || hand_in.answer.is_empty() {
         " "
     } else {
         " · "
@@ -25,16 +27,25 @@ pub(crate) fn summary(hand_in: &HandIn, ui: &Ui) -> Html {
     html! {
         <p class="hand-in">
             if !hand_in.is_empty() {
-                <b>{ hand_in.name.to_string() }</b>
+                <b>{ student }</b>
                 { separator }
                 <span>{ hand_in.answer.to_string() }</span>
             }
-            <button class="ask" popovertarget="hand-in">{ label.text(ui.locale) }</button>
+            { opening_button(Some("ask"), &label, ui) }
         </p>
     }
 }
 
-/// The popover in which the student types a name and an answer, and copies the link to hand in.
+/// A button that opens the form.
+pub(super) fn opening_button(class: Option<&'static str>, label: &Text, ui: &Ui) -> Html {
+    html! {
+        <button {class} popovertarget="hand-in" popovertargetaction="show" onclick={ui.click(LessonIntent::OpenHandIn)}>
+            { label.text(ui.locale) }
+        </button>
+    }
+}
+
+/// The popover in which the student types or confirms a name, and then copies the link to hand in.
 pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> Html {
     let on_input = |edit: fn(Rc<str>) -> LessonIntent| {
         ui.on_some(move |event: InputEvent| Some(edit(dom::typed_text(&event)?.into())))
@@ -59,6 +70,7 @@ pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> H
                 { words::your_name().text(ui.locale) }
                 <input
                     autofocus={true}
+                    required={true}
                     autocomplete="name"
                     maxlength={TITLE_MAX.to_string()}
                     value={hand_in.name.to_string()}
@@ -66,16 +78,26 @@ pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> H
                 />
             </label>
             <label>
+                { words::your_id().text(ui.locale) }
+                <input
+                    autocomplete="off"
+                    maxlength={TITLE_MAX.to_string()}
+                    value={hand_in.id.to_string()}
+                    oninput={on_input(LessonIntent::EditId)}
+                />
+            </label>
+            <label>
                 { words::your_answer().text(ui.locale) }
                 <textarea
-                    rows="4"
+                    rows="3"
                     maxlength={NOTE_MAX.to_string()}
                     value={hand_in.answer.to_string()}
                     oninput={on_input(LessonIntent::EditAnswer)}
                 />
             </label>
-            <button class="primary" onclick={ui.click(Intent::Share("link"))}>
-                { words::hand_in().text(ui.locale) }
+            <p>{ words::check_name().text(ui.locale) }</p>
+            <button class="primary" disabled={hand_in.name.trim().is_empty()} onclick={ui.click(Intent::Share("link"))}>
+                { words::confirm_hand_in().text(ui.locale) }
             </button>
             <div class="shared" role="status">{ share::status_message(share_status, ui) }</div>
         </div>

@@ -11,16 +11,14 @@ use playground_text::lesson as words;
 use yew::prelude::*;
 
 use super::hand_in;
-use crate::menus::share::{self, ShareStatus};
+use crate::ui::Ui;
 use crate::ui::lesson_intent::LessonIntent;
-use crate::ui::{Intent, Ui};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
     pub(crate) progress: LessonProgress,
     pub(crate) hand_in: HandIn,
     pub(crate) library: Option<Rc<Library>>,
-    pub(crate) share_status: ShareStatus,
     pub(crate) ui: Ui,
 }
 
@@ -110,18 +108,15 @@ fn progress_bar(props: &Props) -> Html {
     }
 }
 
-/// The buttons that hand in and restart homework. Handing in copies a link with the task and the student's work.
+/// The buttons that hand in and restart homework.
 fn homework_buttons(props: &Props) -> Html {
     let ui = &props.ui;
     html! {
         <div class="foot">
-            <button class="plain" onclick={ui.click(Intent::Share("link"))}>
-                { words::hand_in().text(ui.locale) }
-            </button>
+            { hand_in::opening_button(Some("plain"), &words::hand_in(), ui) }
             <button class="plain" onclick={ui.click(LessonIntent::GoTo(0))}>
                 { words::start_again().text(ui.locale) }
             </button>
-            <div class="shared lesson-status" role="status">{ share::status_message(&props.share_status, ui) }</div>
         </div>
     }
 }

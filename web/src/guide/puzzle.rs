@@ -44,6 +44,8 @@ pub(crate) struct Props {
     pub(crate) can_undo: bool,
     pub(crate) can_edit: bool,
     pub(crate) hand_in: Option<HandIn>,
+    /// Whether a teacher may collect the solution, so that its link needs a name.
+    pub(crate) is_collected: bool,
     pub(crate) share_status: ShareStatus,
     pub(crate) ui: Ui,
 }
@@ -226,7 +228,11 @@ fn buttons_when_solved(props: &Props) -> Vec<Html> {
         let open_next = Action::OpenExample { example, stop: 0 };
         buttons.push(button(Some("primary next"), &words::next_puzzle(), open_next, ui));
     }
-    buttons.push(button(None, &words::copy_solution(), Intent::Share("link"), ui));
+    buttons.push(if props.is_collected {
+        hand_in::opening_button(None, &words::copy_solution(), ui)
+    } else {
+        button(None, &words::copy_solution(), Intent::Share("link"), ui)
+    });
     buttons.push(button(None, &words::start_again(), RESTART, ui));
     buttons
 }

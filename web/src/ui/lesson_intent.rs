@@ -42,7 +42,9 @@ pub(crate) enum LessonIntent {
     Close,
 
     // Filling in homework. Each field has its own intent, because the form can lag behind fast typing.
+    OpenHandIn,
     EditName(Rc<str>),
+    EditId(Rc<str>),
     EditAnswer(Rc<str>),
 
     // Restoring a visit.

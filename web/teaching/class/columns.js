@@ -4,7 +4,10 @@
 import { ADDRESS, hasLink } from "./links.js";
 import { mayBeName } from "./names.js";
 
-/** @typedef {"id" | "email" | "name" | "group" | "time" | "link" | "empty" | "other"} Kind */
+/**
+ * A "group" is a class or a team. An "incidental" column holds comments, or a form's count of its responses.
+ * @typedef {"id" | "email" | "name" | "group" | "time" | "link" | "incidental" | "empty" | "other"} Kind
+ */
 
 /**
  * Patterns for lowercase headings, in several languages. The first match decides.
@@ -13,17 +16,21 @@ import { mayBeName } from "./names.js";
 const HEADINGS = [
   // A quiz repeats each question's heading above its points.
   ["other", /^(points|punkte|feedback|积分|分数|反馈) [-–] |\[(score|feedback)\]$/],
-  // Somebody else's name, ID or address.
+  ["incidental", /^(\w+ ){0,2}(comment|remark|note|feedback|kommentar|(an|be)merkung)(s|e|en)?\b/],
+  ["incidental", /(备注|留言|评论|感想|说明)[:：]?$/],
+  // Somebody else's name, ID or address, except in the name of a class.
+  ["group", /tutor(ial)? (group|section|class)|^tutorial$/],
   ["other", /teacher|instructor|professor|lecturer|supervisor|advis[eo]r|grader|reviewer|marker|tutor|\bta\b/],
   ["other", /partner|collaborator|teammate|\bparent\b|guardian|教师|老师|导师|助教|队友|批[阅改]/],
-  // A yes-or-no question can mention an ID.
-  ["other", /^(did|do|have|are) you\b|是否/],
+  // A question about the homework can mention an ID or the class.
+  ["other", /^(did|do|have|are) you\b|^(how|why|explain|describe)\b|是否/],
   // Headings that are unmistakably about the student.
   ["email", /\be-?mail|邮箱|邮件/],
   ["id", /(student|user|login|net|campus|university|defined|reg\.?|registration) ?(id|no|nr|number)\b|学号|學號/],
   ["name", /(submitted|handed in) by|submitter|(your|full) name|姓名|提交[者人]|填写[者人]/],
   // A class or a team, a time, or the coursework. These catch "Team ID" and "Assignment name" before the rules below.
   ["group", /\b(class|section|group|team|school|cohort|slot|birth)|班|小组|组[名号别]|学校|学院|院系|专业|上课|出生/],
+  ["group", /^(period|homeroom|klasse|kurs|cla(s|ss)e|gr(upp|oup)e|grupo|turma|年级|组|クラス)$/],
   ["time", /\b(time|timestamp|date|datum|duration)\b|时间|時間|日期|时长/],
   ["other", /assignment|homework|exercise|task|course|module|\blab\b|quiz|project|puzzle|file/],
   ["other", /submission|respon[sd]|attempt|question|作业|课程|任务|题目|文件|序号|编号/],
@@ -36,6 +43,7 @@ const HEADINGS = [
   ["link", /\b(link|url)\b|链接/],
 ];
 export const EMAIL = /[^\s<>(),;:@]{1,64}@[\w.-]*\w/;
+const isEmail = (/** @type {string} */ text) => EMAIL.exec(text)?.[0] === text;
 /** A number that is too long for a score or a duration, or that has leading zeros. */
 const isStudentNumber = (/** @type {string} */ text) => /^[a-z]{0,3}(\d{5,}|0\d\d+)$/i.test(text);
 /** What people and programs write in place of a value. */
@@ -53,15 +61,16 @@ export function classifyColumns(rows, headings) {
     rows.map((cells) => cells[column].trim()).filter((text) => !isBlank(text)),
   );
   const kinds = columns.map((values, column) => evidentKind(values, headings?.[column] ?? ""));
-  // Microsoft Forms numbers its rows under the heading "ID", and puts their start times in the next column.
+  // Microsoft Forms numbers its rows under the heading "ID", and puts their start and end times in the next columns.
   const mayBeRowNumbers = new Set(columns[0]).size === rows.length && !columns[0].some(isStudentNumber);
-  if (mayBeRowNumbers && /^id$/i.test(headings?.[0].trim() ?? "") && kinds[1] === "time") kinds[0] = "other";
+  const hasTwoTimes = kinds[1] === "time" && kinds[2] === "time";
+  if (mayBeRowNumbers && hasTwoTimes && /^id$/i.test(headings?.[0].trim() ?? "")) kinds[0] = "incidental";
 
   return columns.map((values, column) => {
     if (kinds[column]) return kinds[column];
     // Email addresses and IDs are guessed only if no heading announces them.
-    if (!kinds.includes("email") && values.every((text) => EMAIL.exec(text)?.[0] === text)) return "email";
     const isMostlyDistinct = new Set(values).size > values.length / 2;
+    if (!kinds.includes("email") && isMostlyDistinct && values.every(isEmail)) return "email";
     if (!kinds.includes("id") && isMostlyDistinct && values.every(isStudentNumber)) return "id";
     // Names are guessed only in a table without headings.
     const names = values.filter((text) => mayBeName(text) && /^\p{L}/u.test(text));
@@ -80,7 +89,8 @@ function evidentKind(values, heading) {
   // One student may have pasted a link in place of a name or an ID.
   const strayLinksMax = kind && ["id", "email", "name", "group"].includes(kind) ? values.length / 2 : 0;
   if (values.filter(hasLink).length > strayLinksMax) return "link";
-  if (values.every(isTimestamp)) return "time";
+  // A class can be named after the time at which it meets.
+  if (kind !== "group" && values.every(isTimestamp)) return "time";
   // The heading promises links or email addresses, but the column has none.
   if (kind === "link" || (kind === "email" && !values.some((text) => EMAIL.test(text)))) return "other";
 
@@ -91,22 +101,34 @@ function evidentKind(values, heading) {
 }
 
 /**
- * The columns that identify a student by default. Without IDs and email addresses, the group columns are included to
- * tell namesakes apart.
- * @param {Kind[]} kinds
+ * The columns in which one equal value makes two rows one student's: email addresses, and IDs that a heading announces.
+ * A number that only looks like an ID could be a date or a class.
+ * @type {(list: import("./list.js").List) => number[]}
  */
-export function proposedColumns(kinds) {
-  if (kinds.includes("id") || kinds.includes("email")) return columnsOf(kinds, "id", "email", "name");
-  return kinds.includes("name") ? columnsOf(kinds, "name", "group") : [];
+export function keyColumns({ kinds, headings }) {
+  const isAnnounced = (/** @type {number} */ column) => kindOfHeading(headings?.[column] ?? "") === "id";
+  return columnsOf(kinds, "id", "email").filter((column) => kinds[column] === "email" || isAnnounced(column));
+}
+
+/**
+ * The columns that identify a student by default. Without IDs and email addresses, any column can tell namesakes apart.
+ * If no column names the students, their links have to.
+ * @param {import("./list.js").List} list
+ */
+export function proposedColumns(list) {
+  const { kinds, isFreeText } = list;
+  if (isFreeText || columnsOf(kinds, "id", "email", "name").length === 0) return [];
+  if (keyColumns(list).length > 0) return columnsOf(kinds, "id", "email", "name", "group");
+  return columnsOf(kinds, "id", "name", "group", "other");
 }
 
 /**
  * The columns that are exported but not shown, so that the results fit on the screen.
  * @type {(kinds: Kind[], checked: number[]) => number[]}
  */
-export function incidentalColumns(kinds, checked) {
+export function hiddenColumns(kinds, checked) {
   if (checked.length === 0) return [];
-  return columnsOf(kinds, "time", "empty", "other").filter((column) => !checked.includes(column));
+  return columnsOf(kinds, "time", "incidental", "empty", "other").filter((column) => !checked.includes(column));
 }
 
 /**
@@ -116,7 +138,7 @@ export function incidentalColumns(kinds, checked) {
 export const columnsOf = (kinds, ...wanted) => [...kinds.keys()].filter((column) => wanted.includes(kinds[column]));
 
 /** @param {string} heading */
-export function kindOfHeading(heading) {
+function kindOfHeading(heading) {
   const words = heading.trim().toLowerCase().replaceAll("_", " ");
   return HEADINGS.find(([, pattern]) => pattern.test(words))?.[0];
 }

@@ -1,40 +1,32 @@
-// Finds the columns that a teacher should look at where students were counted without an ID. Any column can hold what
-// tells two students apart, so this goes by the cells, whatever their heading is.
+// Finds the students who were counted separately although they may be one person, so that the teacher can look.
 
-import { columnsOf, isBlank } from "./columns.js";
-import { normalizeName } from "./names.js";
+import { groupBy } from "./group-by.js";
+import { comparable } from "./students.js";
 
-/** @import { Kind } from "./columns.js" */
-/** @typedef {{ row: import("./list.js").Row, identity: import("./students.js").Identity }} IdentifiedRow */
+/** @import { Result } from "./results.js" */
 
 /**
- * The columns in which one student's rows differ, if only the name joins some of those rows.
- * @type {(rows: IdentifiedRow[], kinds: Kind[]) => number[]}
+ * Finds the rows that share a name, an ID or an email address with another student's row.
+ * @param {Result[]} results Their students have been numbered.
+ * @param {number[]} columns The columns that can keep students apart.
+ * @returns {Map<Result, number[]>} For each such row, the columns in which those rows differ.
  */
-export function columnsDespiteName(rows, kinds) {
-  if (rows.every(({ identity }) => identity.keys.length > 0)) return [];
-  const columns = differing(rows, columnsOf(kinds, "id", "email", "name", "group", "other"));
-  // Every second attempt has another time, so any other column says more.
-  return columns.length > 0 ? columns : differing(rows, columnsOf(kinds, "time"));
-}
-
-/**
- * The columns that keep students with the same name apart, unless each of them has a different ID.
- * @type {(namesakes: IdentifiedRow[][], kinds: Kind[], identifying: number[]) => number[]}
- */
-export function columnsInsteadOfId(namesakes, kinds, identifying) {
-  const haveOwnIds = namesakes[0][0].identity.ids.some((_, nth) => {
-    const ids = namesakes.map((rows) => rows.map(({ identity }) => identity.ids[nth]).find(Boolean));
-    return new Set(ids.filter(Boolean)).size === namesakes.length;
+export function findLookalikes(results, columns) {
+  const traits = results.flatMap((result) => {
+    const { ids, name } = result.identity;
+    const texts = [...ids, name && `name:${name}`];
+    return texts.filter(Boolean).map((trait) => ({ trait, result }));
   });
-  if (haveOwnIds) return [];
-  const columns = differing(namesakes.flat(), identifying);
-  // Equal rows are kept apart if their name is damaged, or if its column is not checked.
-  return columns.length > 0 ? columns : columnsOf(kinds, "name");
-}
 
-/** @type {(rows: IdentifiedRow[], columns: number[]) => number[]} */
-function differing(rows, columns) {
-  const comparable = (/** @type {string} */ cell) => (isBlank(cell) ? "" : normalizeName(cell));
-  return columns.filter((column) => new Set(rows.map(({ row }) => comparable(row.cells[column]))).size > 1);
+  /** @type {Map<Result, number[]>} */
+  const lookalikes = new Map();
+  for (const sharers of groupBy(traits, ({ trait }) => trait)) {
+    const alike = sharers.map(({ result }) => result);
+    if (alike.every(({ student }) => student === alike[0].student)) continue;
+    const differing = columns.filter(
+      (column) => new Set(alike.map(({ row }) => comparable(row.cells[column]))).size > 1,
+    );
+    for (const result of alike) lookalikes.set(result, [...(lookalikes.get(result) ?? []), ...differing]);
+  }
+  return lookalikes;
 }

@@ -9,8 +9,6 @@ const LINK = /#((?:puzzle|example)=[\w.-]*|v\d+\.[\w-]*)((?:&[\w.=-]*)*)/g;
 const KNOWN_FIELD = /^(v\d|step=|at=|lesson=|by=)/;
 /** A URL, or only its fragment. */
 export const ADDRESS = /(?:https?:\/\/|file:\/\/|(?:#|%23)(?=puzzle|example|v\d))(?:&amp;|[\w.:/?=&%#~+-])*/gi;
-/** Stands for a link while the text around it is parsed. */
-export const LINK_MARK = "\uFFFC";
 /** The next piece of a link after a line break, possibly quoted in a reply. */
 const PIECE = /(?:[ \t]*\r?\n[ \t>]*| )((?:&amp;|[\w.:/?=&%#~+-])+)/y;
 /** The text breaks off inside a field's name, or inside `&amp;`. */

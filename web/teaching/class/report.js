@@ -1,7 +1,6 @@
 // Formats the results: the totals, and the table that goes back into a spreadsheet.
 //
-// "Twins" are students who handed in the same run, and "namesakes" are different students with the same name. A
-// "remark" is a row that belongs to no student.
+// "Twins" are students who handed in the same run. A "remark" is a row that belongs to no student.
 
 import { isDamaged } from "./names.js";
 import { puzzlesIn } from "./results.js";
@@ -32,14 +31,11 @@ export function summarize(list, results, hasHomework, words) {
     ["total_without_link", counted.filter(({ grade }) => !grade)],
     ["total_twins", counted.filter(({ grade, twins }) => twins.length > 0 && !grade?.isObvious)],
     ["total_other_name", counted.filter(({ hasOtherName }) => hasOtherName)],
-    ["total_several_names", counted.filter(({ names }) => names)],
-    ["total_namesakes", counted.filter(({ hasNamesake, separatedBy }) => hasNamesake && !separatedBy?.length)],
     ["total_repeats", results.filter(({ status }) => status === "repeat")],
-    ["total_unclear", results.filter(({ status }) => status === "unclear")],
   ];
   const sentences = specialCases.filter(([, rows]) => rows.length > 0).map(([name, rows]) => words(name, rows.length));
   // Doubts about the number of students go right beside that number.
-  sentences.unshift(...describeDoubts(list, counted, words));
+  sentences.unshift(...describeDoubts(list, results, words));
 
   const skipped = list.titleRows + results.filter(({ status }) => status === "remark").length;
   if (skipped > 0) sentences.push(words("total_remarks", skipped));
@@ -51,18 +47,19 @@ export function summarize(list, results, hasHomework, words) {
   return [[total, ...sentences].join(" · "), ...lines].join("\n");
 }
 
-/** @type {(list: import("./list.js").List, counted: Result[], words: Words) => string[]} */
-function describeDoubts(list, counted, words) {
-  const doubts = /** @type {const} */ ([
-    ["total_joined_by_name", "joinedDespite"],
-    ["total_separated_without_id", "separatedBy"],
-  ]);
-  return doubts.flatMap(([name, field]) => {
-    const doubtful = counted.filter((result) => result[field]?.length);
-    const students = new Set(doubtful.map(({ student }) => student));
-    const columns = doubtful.flatMap((result) => result[field] ?? []);
-    return students.size > 0 ? [words(name, students.size, nameColumns(list, columns, words))] : [];
-  });
+/** @type {(list: import("./list.js").List, results: Result[], words: Words) => string[]} */
+function describeDoubts(list, results, words) {
+  const countStudents = (/** @type {(result: Result) => unknown} */ test) =>
+    new Set(results.filter(test).map(({ student }) => student)).size;
+  const separated = countStudents(({ separatedBy }) => separatedBy);
+  const columns = nameColumns(list, [...new Set(results.flatMap(({ separatedBy }) => separatedBy ?? []))], words);
+  const joined = countStudents(({ isJoinedByName }) => isJoinedByName);
+  const unsigned = countStudents(({ isUnsigned }) => isUnsigned);
+  return [
+    separated > 0 && (columns ? words("total_separated_by", separated, columns) : words("total_separated", separated)),
+    joined > 0 && words("total_joined_by_name", joined),
+    unsigned > 0 && words("total_unsigned", unsigned),
+  ].filter((sentence) => sentence !== false);
 }
 
 /** @type {(list: import("./list.js").List, columns: number[], words: Words) => string} */
@@ -91,7 +88,10 @@ export function buildReport(list, results, words) {
     ["result", ({ grade, status }) => (status === "remark" ? "" : words(grade?.verdict ?? "no_link"))],
     ["moves", ({ grade }) => grade?.moves?.toString()],
     ["note", (result) => writeNote(result, list, words)],
-    ["name_in_link", ({ grade }) => grade?.name],
+    // In free text, the name and the ID are the link's already.
+    ["name_in_link", ({ grade }) => (list.isFreeText ? "" : grade?.name)],
+    ["id_in_link", ({ grade }) => (list.isFreeText ? "" : grade?.id)],
+    ["label", ({ row }) => row.label],
     ["answer", ({ grade }) => grade?.answer],
     ["puzzle", ({ grade }) => grade?.puzzle],
     ["counted", ({ status }) => (status === "counted" ? "1" : "0")],
@@ -108,9 +108,9 @@ export function buildReport(list, results, words) {
  * @param {import("./list.js").List} list
  * @param {Words} words
  */
-export const columnNames = ({ headings, isChat, kinds }, words) =>
-  isChat
-    ? [words("name"), words("link")]
+export const columnNames = ({ headings, isFreeText, kinds }, words) =>
+  isFreeText
+    ? [words("name"), words("id"), words("link")]
     : kinds.map((_, column) => headings?.[column].trim() || words("column", column + 1));
 
 /**
@@ -119,32 +119,26 @@ export const columnNames = ({ headings, isChat, kinds }, words) =>
  * @param {Words} words
  */
 function writeNote(result, list, words) {
-  const { row, grade, name, status, submissions, hasOtherName, twins, names, hasNamesake, joinedDespite } = result;
+  const { row, grade, name, status, submissions, hasOtherName, twins, isJoinedByName, isUnsigned, separatedBy } =
+    result;
   if (status === "remark") return words("remark");
   const twinNames = twins.map((twin) => twin.name || "?");
   const sentences = [
-    status === "unclear" && words("unclear"),
+    isUnsigned && words("unsigned"),
     status === "repeat" && words("repeat"),
     status === "counted" && submissions > 1 && words("best_of", submissions),
-    names && words("several_names", listOf(names, " / ")),
-    joinedDespite?.length && words("joined_by_name", nameColumns(list, joinedDespite, words)),
-    status === "counted" && hasNamesake && words("namesake"),
-    isDamaged(name) && words("damaged_name"),
+    isJoinedByName && words("joined_by_name"),
+    separatedBy &&
+      (separatedBy.length > 0 ? words("separated_by", nameColumns(list, separatedBy, words)) : words("separated")),
+    !list.isFreeText && isDamaged(name) && words("damaged_name"),
     row.links.length > 1 && words("several_links", row.links.length),
     grade?.reason,
     hasOtherName && words("other_name", grade?.name ?? ""),
-    twins.length > 0 &&
-      (grade?.isObvious ? words("obvious_twins", twins.length) : words("twins", listOf(twinNames, ", "))),
+    twins.length > 0 && (grade?.isObvious ? words("obvious_twins", twins.length) : words("twins", listOf(twinNames))),
   ];
   // No space follows a Chinese full stop.
   return sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
 }
 
-/**
- * @param {string[]} names
- * @param {string} separator
- */
-function listOf(names, separator) {
-  const shown = names.length > NAMES_MAX ? [...names.slice(0, NAMES_MAX), "…"] : names;
-  return shown.join(separator);
-}
+/** @param {string[]} names */
+const listOf = (names) => (names.length > NAMES_MAX ? [...names.slice(0, NAMES_MAX), "…"] : names).join(", ");

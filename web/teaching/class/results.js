@@ -4,9 +4,11 @@
 // best one is counted. Finally, notes point out what the teacher should check. A link's "signature" is the name in it.
 
 import { columnsOf, isBlank } from "./columns.js";
-import { columnsDespiteName, columnsInsteadOfId } from "./doubts.js";
-import { namesDiffer, normalizeName } from "./names.js";
-import { groupByStudent, identityOf } from "./students.js";
+import { findLookalikes } from "./doubts.js";
+import { withSignature } from "./free-text.js";
+import { groupBy } from "./group-by.js";
+import { namesDiffer } from "./names.js";
+import { groupByStudent, identifier, tellingColumns } from "./students.js";
 
 /** @import { Grade } from "../../element/web.js" */
 /** @import { List, Row } from "./list.js" */
@@ -16,17 +18,15 @@ import { groupByStudent, identityOf } from "./students.js";
  * @property {Grade | undefined} grade The grade of the row's best link.
  * @property {string} [link] The row's best link.
  * @property {string} name The row's student, or else the name in the link.
- * @property {string} bareName The name in the row, without IDs and email addresses.
  * @property {import("./students.js").Identity} identity
  * @property {number} [student] The same number for all of a student's rows.
- * @property {"counted" | "repeat" | "unclear" | "remark"} status Only a student's best row is counted.
+ * @property {"counted" | "repeat" | "remark"} status Only a student's best row is counted.
  * @property {number} submissions The number of rows from this student.
  * @property {boolean} hasOtherName Whether the name in the link differs from the row's.
  * @property {Result[]} twins One row for each other student who handed in the same run.
- * @property {string[]} [names] The names in this student's rows, if they differ.
- * @property {boolean} [hasNamesake] Whether another student has the same name.
- * @property {number[]} [joinedDespite] The columns in which this student's rows differ, if only a name joins them.
- * @property {number[]} [separatedBy] The columns that keep this student apart from a namesake, if no ID does.
+ * @property {boolean} isUnsigned Whether only the link could say whose this row is, and it doesn't.
+ * @property {boolean} [isJoinedByName] Whether this student has several rows, but no ID or email address.
+ * @property {number[]} [separatedBy] If another student has the same name, ID or email address: the columns that differ.
  */
 
 /** Ordered from worst to best. `undefined` stands for a row without a link. */
@@ -40,27 +40,26 @@ const VERDICTS = [undefined, "invalid", "different", "unsolved", "ungraded", "un
  * @returns {Result[]}
  */
 export function resultsOf(list, identifying, grades, hasHomework) {
-  const rows = list.isChat ? useSignatures(list.rows, grades) : list.rows;
-  const results = rows.map((row) => resultOf(row, list, identifying, grades));
+  const identify = identifier(list, identifying);
+  const results = list.rows.map((row) => resultOf(row, list, identifying, grades, identify));
   const students = groupByStudent(results.filter(({ status }) => status === "counted"));
 
   const countsEachPuzzle = !hasHomework && puzzlesIn(results).length > 1;
   for (const [student, own] of students.entries()) {
-    const names = [...new Set(own.map(({ bareName }) => bareName).filter(Boolean))];
-    const hasConflict = names.some((one) => names.some((other) => namesDiffer(one, other)));
-    const joinedDespite = columnsDespiteName(own, list.kinds);
+    const isJoinedByName = own.length > 1 && own.some(({ identity }) => identity.ids.length === 0);
     const bestFirst = own.toSorted((one, other) => compareGrades(one.grade, other.grade));
     for (const attempts of countsEachPuzzle ? groupBy(bestFirst, ({ grade }) => grade?.puzzle) : [bestFirst]) {
       for (const result of attempts) {
-        result.student = student;
-        result.joinedDespite = joinedDespite;
-        result.submissions = attempts.length;
+        Object.assign(result, { student, isJoinedByName, submissions: attempts.length });
         if (result !== attempts[0]) result.status = "repeat";
-        if (hasConflict) result.names = names;
       }
     }
   }
-  noteNamesakesAndTwins(students.flat(), list, identifying);
+
+  const studentRows = students.flat();
+  const telling = list.isFreeText ? columnsOf(list.kinds, "name", "id") : tellingColumns(list, identifying);
+  for (const [result, columns] of findLookalikes(studentRows, telling)) result.separatedBy = columns;
+  noteTwins(studentRows);
   return results;
 }
 
@@ -72,53 +71,43 @@ export const puzzlesIn = (results) =>
   groupBy(results, ({ grade }) => grade?.puzzle).filter(([first]) => first.grade?.puzzle);
 
 /**
- * Credits a link without a sender to its signature. The signature also replaces a guessed name, which may be only a
- * greeting, unless the same signature appears under several names, which suggests a copied link.
- * @type {(rows: Row[], grades: Map<string, Grade>) => Row[]}
+ * @param {Row} pastedRow
+ * @param {List} list
+ * @param {number[]} identifying
+ * @param {Map<string, Grade>} grades
+ * @param {ReturnType<typeof identifier>} identify
+ * @returns {Result}
  */
-function useSignatures(rows, grades) {
-  const signatures = rows.map((row) => (row.isRemark ? undefined : grades.get(row.links[0])?.name));
-  const names = rows.map(({ cells }, nth) => (isBlank(cells[0]) ? signatures[nth] : cells[0]));
-  return rows.map((row, nth) => {
-    const [name, url] = row.cells;
-    const signature = signatures[nth];
-    if (!signature) return row;
-    const mayBeCopy = () => names.some((other, at) => signatures[at] === signature && other !== name);
-    const isWrongGuess = row.isGuess && namesDiffer(name, signature) && !mayBeCopy();
-    return !name || isWrongGuess ? { ...row, cells: [signature, url] } : row;
-  });
-}
-
-/** @type {(row: Row, list: List, identifying: number[], grades: Map<string, Grade>) => Result} */
-function resultOf(row, list, identifying, grades) {
-  const { kinds, isChat } = list;
-  const links = row.isRemark ? [] : row.links;
+function resultOf(pastedRow, { kinds, isFreeText }, identifying, grades, identify) {
+  const links = pastedRow.isRemark ? [] : pastedRow.links;
   const [link] = links.toSorted((one, other) => compareGrades(grades.get(one), grades.get(other)));
   const grade = grades.get(link);
   const signature = grade?.name ?? "";
+  const row = isFreeText ? withSignature(pastedRow, grade) : pastedRow;
 
   const known = columnsOf(kinds, "id", "email", "name");
   const columns = known.length > 0 ? known : columnsOf(kinds, "group", "other");
   const texts = columns.map((column) => row.cells[column].trim()).filter((text) => !isBlank(text));
   const name = texts.join(" ") || signature;
-  const bareName = identityOf(row.cells, list, columnsOf(kinds, "name")).name;
-  const identity = identityOf(row.cells, list, identifying);
-  const hasOtherName = namesDiffer(name, signature);
-
-  const studentStatus = isChat && !name ? "unclear" : "counted";
-  const status = row.isRemark ? "remark" : studentStatus;
-  return { row, grade, link, name, bareName, identity, status, submissions: 1, hasOtherName, twins: [] };
+  const namesInRow = columnsOf(kinds, "name").map((column) => row.cells[column]);
+  const identity = identify(row.cells, grade);
+  return {
+    row,
+    grade,
+    link,
+    name,
+    identity,
+    status: row.isRemark ? "remark" : "counted",
+    submissions: 1,
+    hasOtherName: namesDiffer(namesInRow.join(" "), signature),
+    isUnsigned: grade !== undefined && identifying.length === 0 && !identity.whole,
+    twins: [],
+  };
 }
 
-/** @type {(results: Result[], list: List, identifying: number[]) => void} */
-function noteNamesakesAndTwins(results, { kinds }, identifying) {
-  // A result without a name or a run is in a group of its own.
-  for (const sameName of groupBy(results, (result) => normalizeName(result.bareName) || result)) {
-    const namesakes = groupBy(sameName, ({ student }) => student);
-    if (namesakes.length === 1) continue;
-    const separatedBy = columnsInsteadOfId(namesakes, kinds, identifying);
-    for (const result of sameName) Object.assign(result, { hasNamesake: true, separatedBy });
-  }
+/** @param {Result[]} results */
+function noteTwins(results) {
+  // A result without a run is in a group of its own.
   for (const sameRun of groupBy(results, (result) => result.grade?.run || result)) {
     const onePerStudent = groupBy(sameRun, ({ student }) => student).map(([first]) => first);
     for (const result of sameRun) result.twins = onePerStudent.filter(({ student }) => student !== result.student);
@@ -132,19 +121,3 @@ function noteNamesakesAndTwins(results, { kinds }, identifying) {
  */
 const compareGrades = (one, other) =>
   VERDICTS.indexOf(other?.verdict) - VERDICTS.indexOf(one?.verdict) || (one?.moves ?? 0) - (other?.moves ?? 0);
-
-/**
- * @template T
- * @param {T[]} items
- * @param {(item: T) => unknown} keyOf
- * @returns {T[][]}
- */
-function groupBy(items, keyOf) {
-  const groups = new Map();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key).push(item);
-  }
-  return [...groups.values()];
-}

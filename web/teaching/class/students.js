@@ -1,105 +1,170 @@
-// Groups the rows of a class's submissions by student. The teacher checks (ticks) the columns that identify a student.
-// Rows match if they have the same ID or email address. The name decides only for a row that has neither.
+// Decides which rows are one student's. Keeping a student's rows apart costs the teacher a look, but merging two
+// students costs a grade. Rows are therefore merged only if something says that they belong together, and nothing
+// says that they don't:
+//
+// - Rows with a *key*, which is an ID or an email address, need a common key, and no checked column may disagree.
+// - Rows without a key must be equal in everything but their links, times and comments.
+// - If no column is checked, as in free text, the name and the ID in the link take the place of those columns.
+//
+// The result does not depend on the order of the rows.
 
-import { EMAIL, isBlank } from "./columns.js";
+import { EMAIL, columnsOf, isBlank, keyColumns } from "./columns.js";
+import { groupBy } from "./group-by.js";
 import { isDamaged, namesDiffer, normalizeName } from "./names.js";
 
+/** @import { Grade } from "../../element/web.js" */
+/** @import { List } from "./list.js" */
 /**
- * What a row's checked columns say about its student. Rows are matched by keys. A key is an ID, an email address or a
- * name, followed by the other checked columns, such as a class, which must therefore match too.
+ * What a row says about its student. All texts are normalized.
  * @typedef {object} Identity
- * @property {string[]} ids One for each column of IDs, and last the ID found in the name. A missing ID is "".
+ * @property {string[]} keys Each begins with its column, so that keys from different columns never match.
+ * @property {string[]} ids The keys, and whatever else looks like an ID.
  * @property {string} name
- * @property {string[]} keys The keys of the IDs, then those of the email addresses.
- * @property {string[]} reliableIds The IDs and email addresses that cannot be a date or a class's number instead.
- * @property {string} nameKey The key of the name, or "" if the name is missing or a cell is garbled.
+ * @property {string[]} values The checked cells other than the name. One that is blank or damaged is "".
+ * @property {string} whole Everything that has to be equal without a key, or "" if that names nobody.
+ * @property {{ name: string, id: string }} signature
  */
 
-/** A sender's name can include an ID, as in QQ's "王伟(10001)". */
-const BRACKETED_ID = /\(([a-z]{0,3}\d{5,})\)/i;
-/** Without brackets, as in "王伟 2023001", an ID is longer, and is neither a phone number nor a class (班). */
-const BARE_ID = /(?<!\+[\d -]*)\b[a-z]{0,3}\d{7,}\b(?! ?班)/gi;
-/** A date such as 20261230. Many real IDs have this form too. */
-const DATE = /^20\d\d(0[1-9]|1[0-2])[0-3]\d$/;
+/**
+ * A cell as it is compared. A class or a seat can have the number 0.
+ * @param {string} cell
+ */
+export const comparable = (cell) => (isBlank(cell) && cell.trim() !== "0" ? "" : normalizeName(cell));
 
-/** @type {(cells: string[], list: import("./list.js").List, checked: number[]) => Identity} */
-export function identityOf(cells, { kinds, headings }, checked) {
-  const cellsOf = (/** @type {string[]} */ ...wanted) =>
-    checked
-      .filter((column) => wanted.includes(kinds[column]))
-      .map((column) => (isBlank(cells[column]) ? "" : cells[column].trim()));
-  const comparable = (text = "") => (isDamaged(text) ? "" : normalizeName(text));
-
-  // Take the name apart, since it can include an ID and an address: "Ann (2023001) <ann@example.org>".
-  const rawName = cellsOf("name").join(" ");
-  const nameAndId = rawName.replace(EMAIL, "").replace("<>", "");
-  const bracketedId = BRACKETED_ID.exec(nameAndId)?.[1];
-  const idInName = bracketedId ?? nameAndId.match(BARE_ID)?.join();
-  const ids = [...cellsOf("id"), idInName].map(comparable);
-  const emails = [...cellsOf("email"), rawName].map((text) => comparable(EMAIL.exec(text)?.[0]));
-  const name = nameAndId
-    .replace(BRACKETED_ID, "")
-    .replace(idInName ?? "", "")
-    .trim();
-
-  // Build the keys. Each ID is prefixed with its column, so that IDs from different columns never match.
-  const qualifiers = cellsOf("group", "time", "other").map(normalizeName).join("\t").trimEnd();
-  const identifiers = [...ids.map((id, column) => id && `${column}:${id}`), ...emails].filter(Boolean);
-  const keys = identifiers.map((identifier) => `${identifier}\n${qualifiers}`);
-
-  // A bare number in a name may not be an ID. Nor may one that looks like a date, unless the table has headings.
-  const statedIds = [...cellsOf("id"), bracketedId].map(comparable);
-  const reliableIds = [...statedIds, ...emails].filter((text) => text && (headings || !DATE.test(text)));
-
-  // If no ID, email address or name is checked, the other columns take the place of the name.
-  const matchedName = cellsOf("id", "email", "name").length > 0 ? normalizeName(name) : qualifiers;
-  const isLegible = !checked.some((column) => isDamaged(cells[column]));
-  return { ids, name, keys, reliableIds, nameKey: matchedName && isLegible ? `${matchedName}\n${qualifiers}` : "" };
+/**
+ * The columns in which rows without a key must be equal. If the table has keys or no column is checked, there are more
+ * of them than the teacher sees checked.
+ * @type {(list: List, checked: number[]) => number[]}
+ */
+export function tellingColumns(list, checked) {
+  if (checked.length === 0) return columnsOf(list.kinds, "group", "other");
+  const hasKeys = keyColumns(list).some((column) => checked.includes(column));
+  return hasKeys ? [...new Set([...checked, ...columnsOf(list.kinds, "other")])] : checked;
 }
 
 /**
- * Groups rows by student. Each row joins the first student who has one of its keys, or else becomes a new student.
+ * Returns a function that gives a row's identity.
+ * @type {(list: List, checked: number[]) => (cells: string[], grade?: Grade) => Identity}
+ */
+export function identifier(list, checked) {
+  const { kinds } = list;
+  const keyed = keyColumns(list).filter((column) => checked.includes(column));
+  const telling = tellingColumns(list, checked);
+  const names = checked.filter((column) => kinds[column] === "name");
+  const others = checked.filter((column) => kinds[column] !== "name");
+  // Equal classes name nobody, unless the teacher has checked nothing better.
+  const personal = checked.filter((column) => ["id", "email", "name"].includes(kinds[column]));
+  const naming = personal.length > 0 ? personal : checked;
+
+  return (cells, grade) => {
+    const texts = cells.map(comparable);
+    const legible = (/** @type {number} */ column) => {
+      const text = kinds[column] === "email" ? (EMAIL.exec(texts[column])?.[0] ?? texts[column]) : texts[column];
+      return isDamaged(text) ? "" : text;
+    };
+    const isKey = (/** @type {number} */ column) =>
+      kinds[column] === "email" ? EMAIL.test(legible(column)) : !isBlank(legible(column));
+    const keyOf = (/** @type {number} */ column) => `${column}:${legible(column)}`;
+    const keys = keyed.filter(isKey).map(keyOf);
+
+    const signature = { name: normalizeName(grade?.name ?? ""), id: comparable(grade?.id ?? "") };
+    const who = checked.length > 0 ? naming.map((column) => texts[column]) : [signature.name, signature.id];
+    const isNamed = who.some((text) => !isBlank(text)) && !naming.some((column) => isDamaged(texts[column]));
+    const whole = isNamed ? JSON.stringify([who, telling.map((column) => texts[column])]) : "";
+
+    const name = checked.length > 0 ? names.map((column) => texts[column]).join(" ") : signature.name;
+    const numbers = personal.filter((column) => kinds[column] !== "name" && isKey(column));
+    const ids = checked.length > 0 ? numbers.map(keyOf) : [signature.id].filter(Boolean);
+    return { keys, ids, name: name.trim(), values: others.map(legible), whole, signature };
+  };
+}
+
+/**
+ * @template {{ identity: Identity }} Row
+ * @param {Row[]} rows
+ * @returns {Row[][]} Each student's rows.
+ */
+export function groupByStudent(rows) {
+  const withKeys = rows.filter(({ identity }) => identity.keys.length > 0);
+  const withoutKeys = rows.filter(({ identity }) => identity.keys.length === 0);
+  const equalRows = groupBy(withoutKeys, (row) => row.identity.whole || row);
+  return [...groupByKeys(withKeys), ...equalRows.flatMap(splitBySignature)];
+}
+
+/**
+ * Links with different IDs or names tell apart rows that are otherwise equal.
  * @template {{ identity: Identity }} Row
  * @param {Row[]} rows
  * @returns {Row[][]}
  */
-export function groupByStudent(rows) {
-  // A student is an array of rows. Several students can share a key, such as a name.
-  /** @type {Map<string, Set<Row[]>>} */
-  const studentsByKey = new Map();
-  const students = new Set();
-
-  // The rows with the most keys go first, since they tell which IDs, email addresses and names belong together.
-  for (const row of rows.toSorted((one, other) => other.identity.keys.length - one.identity.keys.length)) {
-    const { keys, nameKey } = row.identity;
-    const wanted = keys.length > 0 ? keys : [nameKey];
-    let candidates = wanted.flatMap((key) => [...(studentsByKey.get(key) ?? [])]);
-    // A name that several students share does not say whose row this is, so it matches only rows without keys.
-    if (keys.length === 0 && candidates.length > 1) {
-      candidates = candidates.filter(([first]) => first.identity.keys.length === 0);
-    }
-
-    const conflictsWithRow = (/** @type {Row} */ other) => areTwoPeople(other.identity, row.identity);
-    const student = candidates.find((studentRows) => !studentRows.some(conflictsWithRow)) ?? [];
-    student.push(row);
-    students.add(student);
-    // Later rows can find this student by any key of this row, or by its name.
-    for (const key of [...keys, nameKey].filter(Boolean)) {
-      studentsByKey.set(key, (studentsByKey.get(key) ?? new Set()).add(student));
-    }
-  }
-  return [...students];
+function splitBySignature(rows) {
+  const bySignature = groupBy(rows, ({ identity }) => JSON.stringify(identity.signature));
+  const signatures = bySignature.map(([{ identity }]) => identity.signature);
+  if (!hasPair(signatures, (one, other) => differ(one.id, other.id) || namesDiffer(one.name, other.name)))
+    return [rows];
+  // An unsigned link could then be anybody's.
+  return groupBy(rows, (row) => {
+    const { name, id } = row.identity.signature;
+    return name || id ? `${name}\n${id}` : row;
+  });
 }
 
 /**
- * Whether two rows with a common key belong to different people. Students can share an email address, for example by
- * handing in from a friend's account, and several can write the same date or class beside their names.
- * @param {Identity} one
- * @param {Identity} other
+ * @template {{ identity: Identity }} Row
+ * @param {Row[]} rows
+ * @returns {Row[][]}
  */
-function areTwoPeople(one, other) {
-  const idsConflict = one.ids.some((id, column) => id && other.ids[column] && id !== other.ids[column]);
-  const sharesKey = one.keys.some((key) => other.keys.includes(key));
-  const sharesOnlyGuess = sharesKey && !one.reliableIds.some((text) => other.reliableIds.includes(text));
-  return (idsConflict || sharesOnlyGuess) && namesDiffer(one.name, other.name);
+function groupByKeys(rows) {
+  // Rows that say the same are compared only once.
+  const variants = groupBy(rows, ({ identity }) => JSON.stringify([identity.name, identity.values]));
+  const identities = variants.map(([{ identity }]) => identity);
+  const matches = findMatches(identities);
+  // A row that fits two different students could be either's.
+  const isDoubtful = identities.map((_, nth) => hasConflict(matches[nth].map((match) => identities[match])));
+
+  /** @type {Row[][]} */
+  const students = [];
+  const visited = new Set();
+  for (const [first, variant] of variants.entries()) {
+    if (isDoubtful[first]) students.push(...variant.map((row) => [row]));
+    if (isDoubtful[first] || visited.has(first)) continue;
+
+    // Follow the matches: one row can have the ID of a second and the email address of a third.
+    const linked = new Set([first]);
+    for (const nth of linked) matches[nth].filter((match) => !isDoubtful[match]).forEach((match) => linked.add(match));
+    linked.forEach((nth) => visited.add(nth));
+    const linkedRows = [...linked].map((nth) => variants[nth]);
+    if (hasConflict([...linked].map((nth) => identities[nth]))) students.push(...linkedRows);
+    else students.push(linkedRows.flat());
+  }
+  return students;
 }
+
+/**
+ * For each identity, the positions of the others that share a key with it and disagree in nothing.
+ * @param {Identity[]} identities
+ */
+function findMatches(identities) {
+  /** @type {Map<string, number[]>} */
+  const holders = new Map();
+  for (const [nth, { keys }] of identities.entries()) {
+    for (const key of keys) holders.set(key, [...(holders.get(key) ?? []), nth]);
+  }
+  return identities.map((identity, nth) => {
+    const candidates = new Set(identity.keys.flatMap((key) => holders.get(key) ?? []));
+    return [...candidates].filter((other) => other !== nth && !disagree(identity, identities[other]));
+  });
+}
+
+/** @param {Identity[]} identities */
+const hasConflict = (identities) => hasPair(identities, disagree);
+
+/** @type {(one: Identity, other: Identity) => boolean} */
+const disagree = (one, other) =>
+  one.values.some((value, nth) => differ(value, other.values[nth])) || namesDiffer(one.name, other.name);
+
+/** @type {(one: string, other: string) => boolean} A missing value disagrees with nothing. */
+const differ = (one, other) => one !== "" && other !== "" && one !== other;
+
+/** @type {<T>(items: T[], test: (one: T, other: T) => boolean) => boolean} */
+const hasPair = (items, test) => items.some((one, nth) => items.slice(nth + 1).some((other) => test(one, other)));

@@ -12,6 +12,10 @@ import { isTitle, mayBeName } from "./names.js";
 
 const SEPARATORS = ["\t", ",", ";", "|", "，"];
 const ID_OR_EMAIL = /^[a-z]{0,3}\d{3,}$|^\S+@\S+\.\S+$/i;
+/** The student that Canvas adds to every course. */
+const TEST_STUDENT = /^(student, test|test student)$/i;
+/** A longer text that mentions a name or a link may be a sentence. */
+const HEADING_WORDS_MAX = 3;
 const YEAR = /\d{4}/;
 /** The line of dashes below a Markdown table's header, and the bars at both ends of each row. */
 const MARKDOWN_FRAME = /^[ |:-]+$|^[ \t]*\||\|[ \t]*$/gm;
@@ -60,25 +64,41 @@ export function readTable(text) {
  */
 function splitAt(text, separator) {
   const parsed = parseCells(text, separator);
-  const isCsv = separator === "," && parsed.some((cells) => cells.length > 1 && cells.some(isOnlyLink));
+  const isCsv = separator === "," && holdsForMost(withSubmittedLinks(parsed), (cells) => cells.length > 1);
   const lines = isCsv ? parsed.map(splitChineseCommas) : parsed;
   const submissions = withSubmittedLinks(lines);
-  if (!holdsForMost(submissions, (cells) => cells.length > 1)) return undefined;
+  // A chat can indent its messages with a tab.
+  if (!holdsForMost(submissions, (cells) => cells.filter((cell) => cell.trim()).length > 1)) return undefined;
   const headerIndex = findHeader(lines, submissions[0]);
-  const hasKnownHeader = headerIndex >= 0 && valuesIn(lines[headerIndex]).some(isHeading);
+  const knownHeadings = valuesIn(lines[headerIndex] ?? []).filter(isHeading);
+  const hasKnownHeader = knownHeadings.length > 0;
 
   // Most lines up to the last submission must have several cells too. Titles can outnumber the students, so counting
   // begins at a known header, or else at the first of several submissions.
   const start = submissions.length > 1 ? lines.indexOf(submissions[0]) : 0;
   const end = lines.indexOf(submissions[submissions.length - 1]) + 1;
   const body = lines.slice(hasKnownHeader ? headerIndex : start, end);
-  const rows = body.filter((cells) => cells.length > 1 || !isTitle(cells[0]));
+  const rows = body.filter((cells) => cells.length > 1 || !isTitle(cells));
   if (!holdsForMost(rows, (cells) => cells.length > 1)) return undefined;
 
-  // Sentences have commas too. In a table, the links have a cell of their own, or there are tabs or known headings.
+  // Sentences have commas too. Taking "Sorry, LINK" for a row would make "Sorry" a name, so such lines need a header
+  // that leaves no doubt. In any other table, the links have a cell of their own, or there are tabs or known headings.
   const hasLinkColumn = holdsForMost(submissions, (cells) => cells.some(isOnlyLink));
-  const isTable = hasLinkColumn || hasKnownHeader || separator === "\t";
+  const hasPlainHeader = knownHeadings.filter((text) => text.split(" ").length <= HEADING_WORDS_MAX).length > 1;
+  const isTable = holdsForMost(submissions, (cells) => isProse(cells, separator))
+    ? hasPlainHeader && hasLinkColumn
+    : hasLinkColumn || hasKnownHeader || separator === "\t";
   return isTable ? { separator, lines, headerIndex, hasLinkColumn } : undefined;
+}
+
+/**
+ * Whether a line is punctuated as people write, not as a spreadsheet does.
+ * @type {(cells: string[], separator: string) => boolean}
+ */
+function isProse(cells, separator) {
+  const hasSpaceAfterEach = cells.slice(1).every((cell) => cell.startsWith(" "));
+  const hasSpeaker = cells.some((cell) => /[:：]\s*$/.test(cell));
+  return separator === "，" || hasSpaceAfterEach || hasSpeaker;
 }
 
 /** @type {(text: string, delimiter: string) => string[][]} */
@@ -138,16 +158,20 @@ function isStudent(cells, submissions, identifying) {
 
   const texts = valuesIn(cells);
   const isSentence = texts.length === 1 && texts[0].split(" ").length > 2 && !mayBeName(texts[0]);
-  if (isSentence || texts.filter(isHeading).length > 1) return false;
-  if (beginsWithLabel(cells) && !submissions.some(beginsWithLabel)) return false;
-  if (identifying.length === 0) return texts.length > 0;
+  if (isSentence || texts.filter(isHeading).length > 1 || TEST_STUDENT.test(texts[0])) return false;
 
-  // Some identifying cell must resemble the submissions' cells. For example, "Average" does not count in a column where
-  // every submission has a number, an email address or a login.
-  return identifying.some((column) => {
-    const hasOnlyWords = (/** @type {string[]} */ row) => !/[\d@]|^[a-z]+$/.test(row[column]);
-    return !isBlank(cells[column]) && (!hasOnlyWords(cells) || submissions.some(hasOnlyWords));
-  });
+  // A cell must resemble the submissions' cells. For example, "Average" does not count in a column where every
+  // submission has a number, an email address or a login.
+  const hasOnlyWords = (/** @type {string} */ cell) => !/[\d@]|^[a-z]+$/.test(cell);
+  const isUsual = (/** @type {number} */ column) =>
+    submissions.some((row) => hasOnlyWords(row[column]) === hasOnlyWords(cells[column]));
+  const filled = identifying.filter((column) => !isBlank(cells[column]));
+  // Any word can be a name. A title does not fill several columns as a student does.
+  const isComplete =
+    filled.length > 1 && filled.length === identifying.length && filled.every(isUsual) && !hasColon(texts[0]);
+  if (!isComplete && beginsWithLabel(cells) && !submissions.some(beginsWithLabel)) return false;
+  if (identifying.length === 0) return texts.length > 0;
+  return filled.some((column) => isUsual(column) || !hasOnlyWords(cells[column]));
 }
 
 /**
@@ -164,9 +188,11 @@ function withSubmittedLinks(lines) {
  * @param {string[]} cells
  */
 function beginsWithLabel(cells) {
-  const [first = ""] = valuesIn(cells);
-  return isTitle(first) || /\D[:：]/.test(first.replace(ADDRESS, ""));
+  const values = valuesIn(cells);
+  return isTitle(values) || hasColon(values[0]);
 }
+
+const hasColon = (text = "") => /\D[:：]/.test(text.replace(ADDRESS, ""));
 
 /** @param {string[]} cells */
 const valuesIn = (cells) => cells.map((cell) => cell.trim()).filter((text) => !isBlank(text) && !MISSING.test(text));

@@ -71,12 +71,13 @@ export function encodingMenu({ bytes, encoding }, words, onDecoded) {
  * @param {(columns: number[]) => void} onChange
  */
 export function identifyingBoxes(list, checked, words, onChange) {
+  if (list.isFreeText) return html("p", { class: "hint" }, words("free_text_rule"));
+
   const names = columnNames(list, words);
-  const boxes = columnsOf(list.kinds, "id", "email", "name", "group", "time", "other").map((column) => {
+  const boxes = columnsOf(list.kinds, "id", "email", "name", "group", "time", "incidental", "other").map((column) => {
     return { column, input: Object.assign(html("input", { type: "checkbox" }), { checked: checked.includes(column) }) };
   });
-  const rule = words(list.isChat ? "chat_rule" : "table_rule");
-  const hintFor = (/** @type {number[]} */ columns) => (columns.length > 0 ? rule : words("none_identifying"));
+  const hintFor = (/** @type {number[]} */ columns) => words(columns.length > 0 ? "table_rule" : "none_identifying");
   const hint = html("p", { class: "hint" }, hintFor(checked));
 
   const labels = boxes.map(({ column, input }) => html("label", {}, input, names[column]));

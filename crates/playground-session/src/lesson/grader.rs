@@ -4,9 +4,12 @@
 //! set homework, the recording is judged against that puzzle, whichever one the link names. Otherwise it is judged
 //! against the link's own puzzle, which is trusted only if it is built in: a student can edit an embedded one.
 //!
+//! An open-ended task has no goals, so its links are only sorted out for the teacher: those that are for another task,
+//! and those that add nothing to it.
+//!
 //! Only a link's fragment matters, such as `puzzle=next-in-line&v1.…`. The part from `v1.` on is a [`Code`], the
 //! encoded recording, which a puzzle's link calls its *proof*. Two optional fields can follow: a [`Lesson`], which
-//! holds the teacher's open-ended task, and a [`HandIn`], which holds the student's name and answer.
+//! holds the teacher's open-ended task, and a [`HandIn`], which holds the student's name, ID and answer.
 
 use std::collections::HashMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -16,7 +19,7 @@ use playground_model::example::{Example, ExampleOrigin};
 use playground_model::exercise::Exercise;
 use playground_model::library::Library;
 use playground_model::practice::AttemptResult;
-use playground_text::{Lang, Text, practice as words};
+use playground_text::{Lang, Text, lesson, practice as words};
 use playground_view::ScenarioRun;
 use raft_core::Instant;
 use raft_scenario::Task;
@@ -24,7 +27,7 @@ use raft_sim::{Code, example_text};
 use serde::Serialize;
 
 use super::run::Run;
-use super::{HandIn, Lesson, LinkTarget};
+use super::{HandIn, Lesson, LinkTarget, Moment};
 use crate::session::check_solution;
 
 pub struct Grader {
@@ -33,8 +36,14 @@ pub struct Grader {
     /// A cache of the puzzles whose source is embedded in the links, by id. A class hands in the same puzzle many
     /// times. `None` means that the source could not be built.
     custom: HashMap<String, Option<Rc<Example>>>,
-    /// The puzzle that the teacher has set.
-    homework: Option<Rc<Example>>,
+    homework: Option<Homework>,
+}
+
+/// What the teacher has set.
+enum Homework {
+    Puzzle(Rc<Example>),
+    /// An open-ended task, which is a lesson's only moment.
+    Task(Moment),
 }
 
 /// What a link proves, in the teacher's language.
@@ -51,8 +60,9 @@ pub struct Grade {
     pub run: String,
     /// Whether students who work alone are likely to arrive at the same run.
     pub is_obvious: bool,
-    /// The name and the answer that the student added to the link.
+    /// The name, the ID and the answer that the student added to the link.
     pub name: Rc<str>,
+    pub id: Rc<str>,
     pub answer: Rc<str>,
 }
 
@@ -63,7 +73,7 @@ pub enum GradeVerdict {
     /// The link solves the puzzle that it contains, which the student may have edited.
     Unconfirmed,
     Unsolved,
-    /// The link is for another puzzle and does not solve the homework.
+    /// The link is for another puzzle or task, and does not solve the homework.
     Different,
     #[default]
     Invalid,
@@ -110,11 +120,16 @@ impl Grader {
             .collect()
     }
 
-    /// Sets the puzzle in this link's fragment as the homework for all later grading, and returns its title. If the
-    /// fragment has no puzzle, each link is graded against its own puzzle.
+    /// Sets the puzzle or the open-ended task in this link's fragment as the homework for all later grading, and
+    /// returns its title. If the fragment has neither, each link is graded against its own puzzle.
     pub fn set_homework(&mut self, fragment: &str) -> Option<String> {
-        self.homework = self.find_linked_puzzle(fragment);
-        self.homework.as_ref().map(|example| example.title.to_string())
+        let puzzle = self.find_linked_puzzle(fragment).map(Homework::Puzzle);
+        self.homework = puzzle.or_else(|| task_in(fragment).map(Homework::Task));
+        Some(match self.homework.as_ref()? {
+            Homework::Puzzle(puzzle) => puzzle.title.to_string(),
+            Homework::Task(task) if task.title.is_empty() => lesson::task().text(self.lang),
+            Homework::Task(task) => task.title.to_string(),
+        })
     }
 
     fn find_linked_puzzle(&mut self, fragment: &str) -> Option<Rc<Example>> {
@@ -139,26 +154,60 @@ impl Grader {
 
     /// Grades a link's fragment.
     pub fn grade(&mut self, fragment: &str) -> Grade {
+        let hand_in = HandIn::in_link(fragment);
+        let is_hand_in_damaged = matches!(hand_in, Some(Err(_)));
+        let HandIn { name, id, answer, .. } = hand_in.and_then(Result::ok).unwrap_or_default();
+
         let mut grade = match target_of(fragment) {
             Some(LinkTarget::Puzzle { id, proof }) => self.grade_solution(&id, proof.as_deref()),
-            Some(LinkTarget::Recording(code)) => {
-                Grade::ungraded().with_fingerprint(&code, start_of_task(fragment).unwrap_or(Instant(0)))
+            Some(target) => {
+                let may_have_answer = is_hand_in_damaged || !answer.is_empty();
+                self.grade_open_ended(&target, task_in(fragment).as_ref(), may_have_answer)
             }
-            Some(LinkTarget::Example { .. }) => Grade::ungraded(),
             None => self.invalid_grade(&words::link_damaged()),
         };
 
-        // Add the student's name and answer. Damage to them is reported only if nothing else is, and never changes the
-        // verdict.
-        match HandIn::in_link(fragment) {
-            Some(Ok(hand_in)) => {
-                grade.name = hand_in.name;
-                grade.answer = hand_in.answer;
-            }
-            Some(Err(_)) if grade.reason.is_empty() => grade.reason = words::hand_in_damaged().text(self.lang),
-            _ => {}
+        // Damage to the name and the answer is reported only if nothing else is, and never changes the verdict.
+        if is_hand_in_damaged && grade.reason.is_empty() {
+            grade.reason = words::hand_in_damaged().text(self.lang);
         }
-        grade
+        Grade {
+            name,
+            id,
+            answer,
+            ..grade
+        }
+    }
+
+    /// Grades a link that opens `target`, which is no puzzle. `linked_task` is the task that the link carries.
+    fn grade_open_ended(&self, target: &LinkTarget, linked_task: Option<&Moment>, has_answer: bool) -> Grade {
+        let set_task = match &self.homework {
+            Some(Homework::Task(task)) => Some(task),
+            _ => None,
+        };
+        if set_task
+            .zip(linked_task)
+            .is_some_and(|(set, linked)| set.target != linked.target)
+        {
+            return self.not_the_task();
+        }
+        let task = set_task.or(linked_task);
+        if !has_answer && task.is_some_and(|task| adds_nothing(target, &task.target)) {
+            return self.invalid_grade(&words::untouched_task());
+        }
+        let LinkTarget::Recording(code) = target else {
+            return Grade::ungraded();
+        };
+        let start = task.and_then(|task| code_of(&task.target));
+        Grade::ungraded().with_fingerprint(code, start.map_or(Instant(0), |start| start.moment.at))
+    }
+
+    fn not_the_task(&self) -> Grade {
+        Grade {
+            verdict: GradeVerdict::Different,
+            reason: words::not_the_task().text(self.lang),
+            ..Grade::default()
+        }
     }
 
     /// Grades a link to the puzzle `id`. `proof` is the code of the student's moves, if the link has any.
@@ -187,7 +236,11 @@ impl Grader {
     /// Replays a recording against the homework or, if there is none, against the link's own puzzle.
     /// `is_trusted` says that the student cannot have edited the puzzle that is used.
     fn judge(&self, linked_puzzle: &Rc<Example>, code: &str, is_trusted: bool) -> Grade {
-        let puzzle = self.homework.as_ref().unwrap_or(linked_puzzle);
+        let puzzle = match &self.homework {
+            Some(Homework::Puzzle(puzzle)) => puzzle,
+            Some(Homework::Task(_)) => return self.not_the_task(),
+            None => linked_puzzle,
+        };
         let has_other_task = task_of(puzzle) != task_of(linked_puzzle);
 
         // An open attempt has not reached the goals, and a void one does not count. A solution to the homework is
@@ -256,13 +309,27 @@ fn task_of(puzzle: &Example) -> Option<Task> {
     Some(task)
 }
 
-/// The time at which the open-ended task in a link begins.
-fn start_of_task(fragment: &str) -> Option<Instant> {
+/// The task that a link carries as homework.
+fn task_in(fragment: &str) -> Option<Moment> {
     let lesson = Lesson::in_link(fragment)?.ok()?;
-    let LinkTarget::Recording(code) = &lesson.moments.first()?.target else {
-        return None;
-    };
-    Some(Code::decode(code).ok()?.moment.at)
+    let [task] = lesson.moments.try_into().ok()?;
+    // A puzzle that cannot be opened is no open-ended task.
+    (!matches!(task.target, LinkTarget::Puzzle { .. })).then_some(task)
+}
+
+fn code_of(target: &LinkTarget) -> Option<Code> {
+    match target {
+        LinkTarget::Recording(code) => Code::decode(code).ok(),
+        _ => None,
+    }
+}
+
+/// Whether a link shows the cluster as its task has set it: without another move, and no later.
+fn adds_nothing(target: &LinkTarget, task: &LinkTarget) -> bool {
+    match (code_of(target), code_of(task)) {
+        (Some(shown), Some(set)) => shown.recording == set.recording && shown.moment.at <= set.moment.at,
+        _ => target == task,
+    }
 }
 
 /// What a link opens, which is everything before its optional `Lesson` and `HandIn` fields.

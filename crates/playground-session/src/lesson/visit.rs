@@ -50,7 +50,7 @@ pub struct Visit {
     pub home: Option<SavedHome>,
     /// The lesson that is being taught, and how far it has got.
     pub progress: Option<LessonProgress>,
-    /// The name and the answer that a student has typed for a puzzle or homework.
+    /// The name, the ID and the answer that a student has typed for a puzzle or homework.
     pub hand_in: HandIn,
 }
 
@@ -98,8 +98,8 @@ impl Visit {
             ]),
             &self.progress.as_ref().map(LessonProgress::write).unwrap_or_default(),
         ];
-        let [task, name, answer] = self.hand_in.fields();
-        let newer_fields: [&str; 6] = [task, name, answer, &home.code, &self.instruction, &home.first_steps];
+        let [task, name, answer, id] = self.hand_in.fields();
+        let newer_fields: [&str; 7] = [task, name, answer, &home.code, &self.instruction, &home.first_steps, id];
         records::write(&mut text, &[&fields[..], &newer_fields[..]].concat());
         text
     }
@@ -123,7 +123,7 @@ impl Visit {
         ] = *flags;
 
         // Earlier releases did not store these, so a missing field is empty and a missing flag is false.
-        let [task, name, answer, home, instruction, home_first_steps] =
+        let [task, name, answer, home, instruction, home_first_steps, id] =
             array::from_fn(|nth| newer_fields.get(nth).map_or("", String::as_str));
         let [is_paced, shows_failures, home_shows_failures] = array::from_fn(|nth| newer_flags.get(nth) == Some(&true));
 
@@ -147,7 +147,7 @@ impl Visit {
                 first_steps: home_first_steps.to_owned(),
             }),
             progress: LessonProgress::read(progress),
-            hand_in: HandIn::of([task, name, answer]),
+            hand_in: HandIn::of([task, name, answer, id]),
         })
     }
 }

@@ -15,6 +15,11 @@ use super::workbench::Workbench;
 const MOMENT_US_MAX: u64 = 3_600_000_000;
 /// Steps are limited too, because an hour of a very busy cluster could take a day to replay.
 const STEPS_MAX: u64 = 2_000_000;
+/// Both limits. A puzzle's solution is checked as far as its link can be opened.
+pub(super) const LINK_END: Moment = Moment {
+    step: STEPS_MAX,
+    at: Instant(MOMENT_US_MAX),
+};
 
 /// Whether a replay shows what the link's author saw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,11 +57,9 @@ impl LinkReplay {
     /// Fails if the text is not a valid code.
     pub fn new(code: &str) -> Result<LinkReplay, CodeError> {
         let code = Code::decode(code)?;
-        let step = STEPS_MAX;
-        let at = Instant(MOMENT_US_MAX);
         Ok(LinkReplay {
-            until_us: code.moment.at.min(at).0,
-            conversion: Conversion::new(code, Moment { step, at }),
+            until_us: code.moment.at.min(LINK_END.at).0,
+            conversion: Conversion::new(code, LINK_END),
             converted: None,
         })
     }

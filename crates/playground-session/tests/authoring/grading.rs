@@ -4,11 +4,11 @@
 //! The tests use the puzzle "Next in line", which crashing S1 solves. `attempt` does that, and returns the codes from
 //! before and after the election.
 
-use playground_session::lesson::{GradeVerdict, Grader, Lesson, LinkTarget, Moment};
+use playground_session::lesson::{GradeVerdict, Grader, HandIn, Lesson, LinkTarget, Moment};
 use playground_session::session::{Action, Session};
 use playground_session::view::library;
 use playground_text::Lang;
-use raft_sim::example_name;
+use raft_sim::{Code, example_name};
 
 use super::{attempt, next_in_line, open, played};
 
@@ -145,7 +145,7 @@ fn links_are_judged_against_the_homework() {
     let [unfinished, code] = attempt(&mut open(&played(next_in_line())));
     let easier = easier_puzzle_id();
     let mut grader = new_grader();
-    // Only a puzzle can be set as the homework.
+    // A plain example is no homework.
     assert_eq!(grader.set_homework("example=split-vote&step=1"), None);
     assert_eq!(grader.set_homework("puzzle=next-in-line").unwrap(), "Next in line");
 
@@ -159,5 +159,63 @@ fn links_are_judged_against_the_homework() {
         let grade = grader.grade(&format!("puzzle={id}&{code}"));
         assert_eq!(grade.verdict, verdict);
         assert_eq!(grade.reason.contains("differ"), differs);
+    }
+}
+
+#[test]
+fn a_solution_counts_however_long_the_student_has_waited() {
+    let mut session = open(&played(next_in_line()));
+    while session.now_us() < 700_000_000 {
+        let us = session.now_us() + 50_000_000;
+        session.update(Action::SeekTo { us });
+    }
+    let [_, code] = attempt(&mut session);
+    assert!(Code::decode(&code).unwrap().moment.at.0 > 700_000_000);
+
+    let grade = new_grader().grade(&format!("puzzle=next-in-line&{code}"));
+
+    assert_eq!(
+        (grade.verdict, grade.moves),
+        (GradeVerdict::Solved, Some(1)),
+        "{grade:?}"
+    );
+}
+
+#[test]
+fn an_open_ended_task_can_be_the_homework() {
+    use GradeVerdict::{Different, Invalid, Ungraded};
+    let task_at = |session: &Session| Lesson {
+        moments: vec![Moment {
+            title: "Lose a write".into(),
+            ..Moment::at(LinkTarget::Recording(session.code().into()))
+        }],
+        ..Lesson::default()
+    };
+    let mut session = Session::new(1);
+    let task = task_at(&session);
+    let untouched = task.link().unwrap();
+    session.update(Action::Crash { server: 1 });
+    let worked_on = format!("{}&lesson={}", session.code(), task.encode());
+    let signed = |answer: &str| {
+        let mut hand_in = HandIn::default();
+        hand_in.name = "Ann".into();
+        hand_in.answer = answer.into();
+        untouched.clone() + &hand_in.suffix().unwrap()
+    };
+
+    let mut grader = new_grader();
+    for homework in ["", &untouched] {
+        assert_eq!(grader.set_homework(homework).is_some(), !homework.is_empty());
+        assert_grade(&mut grader, &untouched, Invalid, "", "as it was set");
+        assert_grade(&mut grader, &signed(""), Invalid, "", "as it was set");
+        assert_grade(&mut grader, &signed("It cannot be done."), Ungraded, "", "");
+        assert_grade(&mut grader, &worked_on, Ungraded, "", "");
+    }
+
+    assert_eq!(grader.set_homework(&untouched).unwrap(), "Lose a write");
+    let other_task = task_at(&Session::new(2)).link().unwrap();
+    let [_, code] = attempt(&mut open(&played(next_in_line())));
+    for link in [other_task, format!("puzzle=next-in-line&{code}")] {
+        assert_grade(&mut grader, &link, Different, "", "not for this task");
     }
 }

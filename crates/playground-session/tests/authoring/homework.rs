@@ -94,13 +94,14 @@ fn a_name_stays_with_its_puzzle() {
     let scripts = [next_in_line().to_owned(), format!("{}\n", next_in_line())];
     let [mine, other] = scripts.map(|text| open(&played(&text)).scene().example.clone().unwrap());
 
-    // A `HandIn` holds the student's name and written answer. While it is empty, it adds nothing to the link.
+    // A `HandIn` holds the student's name, ID and written answer. While it is empty, it adds nothing to the link.
     let mut hand_in = HandIn::for_task(&HandIn::default(), None, Some(&mine)).unwrap();
     assert_eq!(hand_in.suffix(), None);
     hand_in.name = "李芳".into();
+    hand_in.id = "2023\t001".into();
     hand_in.answer = "a\tb\nc & d".into();
 
-    // Both survive in a link, even at the end of a sentence.
+    // All of them survive in a link, even at the end of a sentence.
     let link = format!("#puzzle={}{}.", mine.example.id, hand_in.suffix().unwrap());
     let received = HandIn::in_link(&link).unwrap().unwrap();
     assert_eq!(HandIn::for_task(&received, None, Some(&mine)), Some(hand_in));

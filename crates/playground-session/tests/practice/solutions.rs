@@ -205,8 +205,8 @@ fn a_tampered_proof_is_rejected_with_a_reason() {
             |code| code.recording.commands[0].0.at = code.moment.at,
             "an impossible timestamp",
         ),
-        // Run for 50 minutes.
-        (|code| code.moment.at = Instant(3_000_000_000), "too long"),
+        // Run for longer than a link can.
+        (|code| code.moment.at = Instant(3_700_000_000), "too long"),
         // Stop one step short of the goal, which leaves the attempt open.
         (|code| code.moment.step -= 1, "Open"),
     ];

@@ -101,6 +101,7 @@ fn puzzle(page: &Page, open: OpenExample, attempt: Attempt, percents: Vec<u8>) -
         can_undo: page.scene.undo.is_some(),
         can_edit: page.appearance.can_edit(),
         hand_in: page.panels.hand_in(page.scene).filter(asks_for_name),
+        is_collected: is_collected || is_homework,
         share_status: page.panels.share_status.clone(),
         ui: page.ui.clone(),
     };

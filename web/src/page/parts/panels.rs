@@ -17,7 +17,6 @@ pub(crate) fn lesson(page: &Page) -> Option<Part> {
         progress: page.panels.current_lesson()?.clone(),
         hand_in: page.panels.hand_in(page.scene).unwrap_or_default(),
         library: page.library.cloned(),
-        share_status: page.panels.share_status.clone(),
         ui: page.ui.clone(),
     };
     Some(Part::new(lesson::view, props))

@@ -17,13 +17,13 @@ use playground_model::exercise::Hint;
 use playground_model::practice::{Attempt, AttemptResult};
 use playground_text::{Text, practice as words};
 use playground_view::objections;
-use raft_core::Instant;
 use raft_scenario::Verdict;
 use raft_sim::{Code, Command, Moment, Recording, Timeline};
 
 use super::forecast::Forecast;
 use super::goals::Goals;
 use super::limits::Limits;
+use crate::session::link_replay::LINK_END;
 use crate::session::playhead::Playhead;
 use crate::session::sharing::link_problem;
 
@@ -33,11 +33,6 @@ const SOLUTION_SECONDS: f64 = 15.0;
 const UNKNOWN_SOLUTION_US: u64 = 600_000;
 /// How much longer than the known solution the page waits before it suggests another move.
 const PATIENCE_US: u64 = 50_000;
-/// A link is checked up to this moment, ten minutes of a quiet cluster. Checking more would block the page.
-const PROOF_END: Moment = Moment {
-    step: 200_000,
-    at: Instant(600_000_000),
-};
 
 /// A puzzle that the user has solved.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -294,10 +289,10 @@ fn opening_moves(goals: &Goals, recording: &Recording) -> u64 {
 /// Decodes a proof into its recording and the moment up to which it is checked. The error is a message for the user.
 fn read_proof(code: &str) -> Result<(Recording, Moment), Text> {
     let code = Code::decode(code).map_err(|error| link_problem(&error))?;
-    if code.moment.step > PROOF_END.step || code.moment.at > PROOF_END.at {
+    if code.moment.step > LINK_END.step || code.moment.at > LINK_END.at {
         return Err(words::too_long());
     }
     // The link may have been made with another version of the simulator.
-    let code = code.for_this_engine(PROOF_END);
+    let code = code.for_this_engine(LINK_END);
     Ok((code.recording, code.moment))
 }
