@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import AxeBuilder from "@axe-core/playwright";
 
 import { sourceIn } from "../../web/element/images/image-file.js";
-import { ANY, t, zh } from "../support/texts.mjs";
+import { ANY, inOrder, t, zh } from "../support/texts.mjs";
 import { Playground, expect, isolated as test } from "./playground.mjs";
 import { imageOf, isCurrentImage } from "./posters.mjs";
 
@@ -169,7 +169,7 @@ test("like the editor, Share saves no image of a script that fails", async ({ pa
     await playground.host.getByRole("button", { name: t("share.element") }).click();
 
     await expect(dialog.getByRole("button", { name: t("clip.save_image") })).toBeEnabled({ enabled: passes });
-    if (!passes) await expect(dialog.getByRole("status")).toContainText(verdict);
+    if (!passes) await expect(dialog.getByRole("status")).toContainText(inOrder("line 4", verdict));
     await page.keyboard.press("Escape");
   }
 });

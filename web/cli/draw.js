@@ -24,7 +24,7 @@ const languages = new Set();
  * A file that is planned. Pixels take long to draw, so a GIF or a PNG is drawn only when `content` is called.
  * @typedef {object} Drawing
  * @property {"svg" | "png" | "gif"} format
- * @property {boolean} hasImageLine Whether the script says what its image shows.
+ * @property {boolean} isStepNamed Whether the script's `image:` line names a step or the strip. It cannot name a clip's step.
  * @property {string[]} [frames] If the file has pixels, the SVG images that they are drawn from.
  * @property {(old: Buffer) => boolean} matches Whether an existing file shows the same.
  * @property {() => Promise<string | Uint8Array>} content
@@ -38,7 +38,7 @@ const languages = new Set();
  * @typedef {import("./command-line.js").Flags
  *   & { quiet?: boolean, isFromImage?: boolean, shownStep?: number | "strip", storedName?: string }} Options
  */
-/** @typedef {{ name: string, width?: number, hasImageLine: boolean }} Job */
+/** @typedef {{ name: string, width?: number, isStepNamed: boolean }} Job */
 
 /** @param {string} file */
 export const scriptName = (file) => (file === STDIO_PATH ? words("standard_input") : file);
@@ -100,7 +100,7 @@ async function drawScript(script, name, output, flags) {
     if (note) warn(note);
     if (failure) throw new Error(failure);
     const choice = hasChoice || shownStep === undefined ? flags : image.choiceOf(shownStep);
-    const job = { name, width, hasImageLine: image.outline.asked !== null };
+    const job = { name, width, isStepNamed: image.outline.asked !== null && !image.asksForClip };
     if (format !== "gif") return await stillDrawing(image.draw(choice, flags.storedName), format, job);
     if (image.outline.show === "sequence") warn(words("clip_of_sequence"));
     return await clipDrawing(image.reel({ step: flags.step, width }), job);
@@ -115,12 +115,12 @@ async function drawScript(script, name, output, flags) {
 }
 
 /** @type {(drawn: ReturnType<ScriptImage["draw"]>, format: "svg" | "png", job: Job) => Promise<Drawing>} */
-async function stillDrawing({ svg, picture, alternative, step }, format, { name, width, hasImageLine }) {
+async function stillDrawing({ svg, picture, alternative, step }, format, { name, width, isStepNamed }) {
   if (format === "png") {
     const stamp = await stampOf([picture, String(width ?? "")]);
     return {
       format,
-      hasImageLine,
+      isStepNamed,
       frames: [picture],
       matches: (old) => hasStamp(old, stamp),
       content: () => drawPNG(picture, { name, stamp, width }),
@@ -128,7 +128,7 @@ async function stillDrawing({ svg, picture, alternative, step }, format, { name,
   }
   return {
     format,
-    hasImageLine,
+    isStepNamed,
     // Ignore the final newline, which Git may have converted.
     matches: (old) => old.toString().trimEnd() === svg.trimEnd(),
     content: async () => svg,
@@ -137,7 +137,7 @@ async function stillDrawing({ svg, picture, alternative, step }, format, { name,
 }
 
 /** @type {(reel: import("../clips/reel.js").Reel, job: Job) => Promise<Drawing>} */
-async function clipDrawing(reel, { name, hasImageLine }) {
+async function clipDrawing(reel, { name, isStepNamed }) {
   const comment = await reel.stamp();
   /** @param {string} text */
   const showStatus = (text) => {
@@ -150,7 +150,7 @@ async function clipDrawing(reel, { name, hasImageLine }) {
   const onProgress = (/** @type {number} */ share) => showStatus(words("drawing", Math.floor(100 * share), name));
   return {
     format: "gif",
-    hasImageLine,
+    isStepNamed,
     frames: reel.frames,
     matches: (old) => hasStamp(old, comment),
     delays: reel.delays,

@@ -175,9 +175,10 @@ async function updateImage(script, flags) {
  * advised to overwrite it.
  * @type {(script: string, output: string, drawing: Drawing, flags: Flags) => Promise<Outcome>}
  */
-async function reportMismatch(script, output, { frames }, flags) {
+async function reportMismatch(script, output, { frames, format }, flags) {
   const looks = possibleLooks(output, flags);
-  const variant = statusOf(output) && (await findVariant(script, output, looks, scriptDecides(flags)));
+  const isOwnImage = resolve(output) === resolve(`${script}.${format}`);
+  const variant = statusOf(output) && (await findVariant(script, output, looks, isOwnImage));
   if (variant?.isCurrent) {
     report(new Refusal(words("other_options", output, `${commandFor(script, output, variant.advised)} --check`)));
     return "other-options";

@@ -27,7 +27,7 @@ export async function findVariant(script, path, looks, isOwnImage = false) {
     for await (const { options, drawing } of drawingsOf(script, path, look, old)) {
       if (drawing.matches(old)) return { isCurrent: true, advised: options };
       if (look === looks[0] && drawing.format !== "gif") advised = options;
-      if (isOwnImage && drawing.hasImageLine) break;
+      if (isOwnImage && drawing.isStepNamed) break;
     }
   }
   return { isCurrent: false, advised };

@@ -195,13 +195,15 @@ export class FigureContent {
     const { web } = image;
     const { step } = this.#embedding;
     let script = image.script(atUs);
+    const asWritten = script;
     if (overridesShow) script = web.withHeading(script, "show", show);
     script = web.withHeading(script, "image", hasAllSteps ? "strip" : `step ${step}`);
     // A line that was written for another picture would put a warning in every reader's console.
     script = web.withoutIdleLines(script);
 
     const options = { theme: "auto", lang: lang.replace("zh-CN", "zh") };
-    const scriptImage = new ScriptImage(web, script, options, wordsOf(lang, renderTexts));
+    const renderWords = wordsOf(lang, renderTexts);
+    const scriptImage = new ScriptImage(web, script, options, renderWords);
     try {
       const { failure } = scriptImage.play(image.audience);
       const { svg, alternative } = scriptImage.draw();
@@ -212,7 +214,7 @@ export class FigureContent {
       const name = fileName(fragment, svg, "raft.svg", "figure");
       // Like `render` and the editor, the dialog saves no image of a script that fails.
       if (failure) {
-        this.#showStatus(failure);
+        this.#showStatus(failureOf(new ScriptImage(web, asWritten, options, renderWords), image.audience) ?? failure);
       } else {
         this.#file = { name, svg };
         this.#codeField.value = markdown(altText, name, "");
@@ -276,5 +278,17 @@ export class FigureContent {
   /** @param {string[]} sentences With none, the status is cleared. */
   #showStatus(...sentences) {
     this.#status.replaceChildren(...sentences);
+  }
+}
+
+/**
+ * Plays a script without the dialog's header lines, so that its failure names the line that the editor shows.
+ * @type {(scriptImage: ScriptImage, audience: "author" | "reader") => string | undefined}
+ */
+function failureOf(scriptImage, audience) {
+  try {
+    return scriptImage.play(audience).failure;
+  } finally {
+    scriptImage.free();
   }
 }

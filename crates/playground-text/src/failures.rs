@@ -56,6 +56,7 @@ crate::texts! {
         "{server:name} 已宕机，而这项状态只保存在内存中";
     log_is_compacted(server) = "{server:name} has replaced that part of its log with a snapshot",
         "{server:name} 的这段日志已压缩成快照";
+    client_is_missing(client) = "c{client} never sends a request", "c{client} 从未发出请求";
     server_is_missing(server) = "there is no {server:name}", "没有 {server:name} 这个节点";
     leader_is_missing = "there is no leader", "此时没有 Leader";
     role_is_unclear = "it is unclear which server the role refers to (name the server, like \"S1\", or write \"somebody\")",

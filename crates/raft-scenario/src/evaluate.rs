@@ -11,14 +11,14 @@ mod subjects;
 
 use raft_core::{Configuration, Index, NodeId, Position, Term};
 
-use crate::condition::{ClientState, Condition, EventFilter, MemberList, Membership, ServerEvent, ServerState};
+use crate::condition::{Belief, ClientState, Condition, EventFilter, MemberList, Membership, ServerEvent, ServerState};
 use crate::message_filter::MessageFilter;
 use crate::server_selector::{ServerSelector, current_configuration};
 use crate::tally::{Epoch, EventTally};
 use crate::times::Times;
 use crate::truth::{self, Truth, Unknown};
 use peers::Polarity;
-use raft_sim::{Client, Property, PropertyKind, World};
+use raft_sim::{Client, ClientId, Property, PropertyKind, World};
 use server::{is_cut_off, term_of};
 use subjects::{Counterpart, Subject};
 
@@ -64,17 +64,31 @@ impl Condition {
         ids
     }
 
-    /// The servers whose events, messages and links the condition asks about. Only servers that are named directly
-    /// ("S2") count, not roles ("the leader").
+    /// The servers without which the condition checks nothing. Only servers that are named directly ("S2") count, not
+    /// roles ("the leader"). Membership is another matter: a server that was never added is indeed no member.
     pub(crate) fn watched_servers(&self) -> Vec<NodeId> {
-        let subject = match self {
+        let named = match self {
             Condition::Not(condition) | Condition::NegatedVerb(condition) => return condition.watched_servers(),
             Condition::Either(groups) => return groups.iter().flatten().flat_map(Condition::watched_servers).collect(),
-            Condition::Happened(who, _) | Condition::HappenedTimes(who, ..) => Some(who),
-            _ => None,
+            Condition::Happened(who, _) | Condition::HappenedTimes(who, ..) => [Some(who), None],
+            Condition::Server(who, state) => match state.positive() {
+                ServerState::Believes(Belief::Member(..)) => [Some(who), None],
+                state => [Some(who), state.peers()],
+            },
+            Condition::Client(_, ClientState::Believes(leader)) => [leader.as_ref(), None],
+            _ => [None, None],
         };
-        let selectors = self.other_servers().into_iter().flatten().chain(subject);
+        let selectors = self.other_servers().into_iter().chain(named).flatten();
         selectors.flat_map(ServerSelector::numbers).copied().collect()
+    }
+
+    /// The client that the condition names. "a client" and "no client" are alternatives of all clients, and name none.
+    pub(crate) fn watched_client(&self) -> Option<ClientId> {
+        match self {
+            Condition::Not(condition) => condition.watched_client(),
+            Condition::Client(client, _) | Condition::ClientTimes(client, ..) => Some(*client),
+            _ => None,
+        }
     }
 
     /// The servers that an event, a message or a link must involve, apart from the condition's subject.

@@ -224,8 +224,8 @@ impl Parser {
         let is_sequence = self.head.presentation.shows_sequence();
         let block = self.begin_block(line);
         block.when = when?;
-        if matches!(block.when, When::Until(_)) {
-            block.wait_us_max = parse_within_us(&mut line)?;
+        if let When::Until(conditions) = &block.when {
+            block.wait_us_max = parse_within_us(&mut line, conditions, "expect …")?;
         }
         if !line.is_at_end() {
             expect_colon_of_block(&mut line)?;

@@ -322,6 +322,7 @@ impl Playing {
         // Only a script that has run to its end must have added all the servers that it names.
         if self.script.is_empty() {
             runner.check_servers();
+            runner.check_clients();
             if let Some(puzzle) = &self.puzzle {
                 runner.finish_puzzle(puzzle, self.wait_us_max);
             }

@@ -56,7 +56,7 @@ impl Warning {
     }
 }
 
-/// One sentence for each of the first warnings that are no failures for this audience. `None` if there are none.
+/// One sentence for each of the first warnings that are not failures for this audience. `None` if there are none.
 pub(crate) fn describe(warnings: &[Warning], audience: Audience) -> Option<Text> {
     let sentences: Vec<Text> = warnings
         .iter()

@@ -59,12 +59,12 @@ fn a_line_that_does_not_run_as_it_reads_is_a_flaw() {
         (
             "then\n  say: a\n    assert S2 hath x=9",
             "shown as text",
-            "then\n  say: a\n    check the logs",
+            "then\n  say: a\n    check S1 for a higher term",
         ),
         (
             "then: say: a; expect S2 hath x=9",
             "shown as text",
-            "then: say: a; expect nothing yet.",
+            "then: say: a; expect no surprises",
         ),
         ("then: drop every vote to S9", "no S9", "then: drop every vote to S3"),
         (
@@ -92,6 +92,12 @@ fn a_line_that_does_not_run_as_it_reads_is_a_flaw() {
 fn a_claim_that_checks_nothing_is_a_flaw() {
     assert_flaw("then: expect S9 never crashed", "no S9");
     assert_flaw("then: expect S1 can reach S9", "no S9");
+    assert_flaw("then: expect S9 does not lead", "no S9");
+    assert_flaw("then: expect nobody voted for S9", "no S9");
+    assert_flaw("then: write x=1; expect c2 was never told x=1", "c2 never sends");
+    assert_flaw("when S2 never restarted within 2 s", "+2 s: expect");
+    assert_no_flaw("then: expect S9 is no member and no client waits");
+    assert_no_flaw("then: crash S2; expect the leader is not down");
     assert_flaw("when S1 can reach S9", "no S9");
     assert_flaw("then: say: a\n  goal: S1 has no quorum", "not a key");
     assert_no_flaw("then: expect S4 never crashed; add voter S4");
@@ -115,6 +121,7 @@ fn an_ambiguous_claim_is_a_flaw_only_if_its_other_reading_is_false() {
     const THRICE: &str = "then: reboot S2; crash S2; crash S3";
     for (claim, advice, if_false, if_true) in [
         ("then: expect somebody crashed twice", "adds up", TWO_ONCE, ONE_TWICE),
+        ("then: expect a follower crashed twice", "adds up", TWO_ONCE, ONE_TWICE),
         ("when somebody crashed twice", "adds up", TWO_ONCE, THRICE),
         (
             "then: expect S2 leads or somebody crashed at least twice",

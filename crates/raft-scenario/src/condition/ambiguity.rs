@@ -10,7 +10,8 @@ use crate::times::Times;
 
 #[derive(Clone, Copy)]
 enum Ambiguity {
-    /// "somebody crashed twice" adds up all servers' crashes, but can be read as one server's.
+    /// "somebody crashed twice" and "a follower crashed twice" add up several servers' crashes, but can be read as one
+    /// server's.
     Total,
     /// "every follower is up" cannot be false, because a server that is down has no role.
     RoleIsUp,
@@ -37,11 +38,11 @@ impl Condition {
         let reread = |part: &Condition| part.other_reading(world);
         match (self, self.ambiguity()) {
             (Condition::Not(part), _) => Condition::Not(Box::new(reread(part))),
-            (Condition::NegatedVerb(part), _) => Condition::NegatedVerb(Box::new(reread(part))),
+            (Condition::NegatedVerb(part), _) if part.ambiguity().is_some() => Condition::Not(Box::new(reread(part))),
             (Condition::Either(groups), _) => {
                 Condition::Either(groups.iter().map(|group| group.iter().map(reread).collect()).collect())
             }
-            (Condition::HappenedTimes(who, event, times), Some(Ambiguity::Total)) => {
+            (Condition::HappenedTimes(_, event, times), Some(Ambiguity::Total)) => {
                 let of_server = |id| {
                     vec![Condition::HappenedTimes(
                         ServerSelector::Server(id),
@@ -49,8 +50,16 @@ impl Condition {
                         *times,
                     )]
                 };
-                Condition::Either(who.ids(world).into_iter().map(of_server).collect())
+                Condition::Either(
+                    ServerSelector::Everybody
+                        .ids(world)
+                        .into_iter()
+                        .map(of_server)
+                        .collect(),
+                )
             }
+            // "the leader" is always the current one.
+            (Condition::Server(ServerSelector::Leader, _), Some(Ambiguity::RoleIsUp)) => self.clone(),
             // Any server that is down could be the one that the author has in mind.
             (Condition::Server(_, ServerState::IsUp), Some(Ambiguity::RoleIsUp)) => {
                 Condition::Server(ServerSelector::Everybody, ServerState::IsUp)
@@ -67,7 +76,7 @@ impl Condition {
     fn ambiguity(&self) -> Option<Ambiguity> {
         use ServerSelector::{AllWith, AnyWith, Anybody, Candidate, Follower, Followers, Leader};
         match self {
-            Condition::HappenedTimes(Anybody, _, times)
+            Condition::HappenedTimes(Anybody | Follower | Candidate, _, times)
                 if !matches!(times, Times::Exactly(0) | Times::AtMost(0) | Times::AtLeast(0 | 1)) =>
             {
                 Some(Ambiguity::Total)

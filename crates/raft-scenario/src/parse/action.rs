@@ -12,13 +12,10 @@ use crate::line::Line;
 use crate::quantities::time;
 use crate::setting::Setting;
 
-/// The words that begin an expectation.
-pub(super) const EXPECT: &[&str] = &["expect", "assert", "check", "verify"];
-
 /// Parses one action other than a caption: an expectation, "begin the diagram" or an instruction.
 pub(super) fn parse_action(line: &mut Line<'_>) -> Result<ScriptAction, ParseError> {
     let start = *line;
-    if line.accept_any(EXPECT) {
+    if line.accept_any(&["expect", "assert", "check", "verify"]) {
         return parse_expectation(&start, line);
     }
     if line.accept("begin the diagram") {
@@ -38,20 +35,26 @@ fn parse_expectation(start: &Line<'_>, line: &mut Line<'_>) -> Result<ScriptActi
     let is_awaited = false;
     let conditions = Condition::parse_all(line, is_awaited)?;
     let without_deadline = line.written_since(start);
-    let Some(us) = parse_within_us(line)? else {
-        return Ok(ScriptAction::Expect(conditions));
-    };
-
-    // "nothing violated within 2 s" passes at once, but its author may want to watch the whole 2 s.
-    if conditions.iter().all(Condition::denies_event) {
-        line.report_flaw(mistakes::never_within(&format!("+{}: {without_deadline}", time(us))));
-    }
-    Ok(ScriptAction::ExpectWithin(conditions, us))
+    Ok(match parse_within_us(line, &conditions, without_deadline)? {
+        Some(us) => ScriptAction::ExpectWithin(conditions, us),
+        None => ScriptAction::Expect(conditions),
+    })
 }
 
-/// Parses an optional deadline, such as "within 2 s".
-pub(super) fn parse_within_us(line: &mut Line<'_>) -> Result<Option<u64>, ParseError> {
-    line.after_keyword(&["within"], Line::time_us)
+/// Parses an optional deadline for these conditions, such as "within 2 s". `expectation` checks them without one.
+pub(super) fn parse_within_us(
+    line: &mut Line<'_>,
+    conditions: &[Condition],
+    expectation: &str,
+) -> Result<Option<u64>, ParseError> {
+    let within_us = line.after_keyword(&["within"], Line::time_us)?;
+    // "nothing violated within 2 s" passes at once, but its author wants to watch the whole 2 s.
+    if let Some(us) = within_us
+        && conditions.iter().all(Condition::denies_event)
+    {
+        line.report_flaw(mistakes::never_within(&format!("+{}: {expectation}", time(us))));
+    }
+    Ok(within_us)
 }
 
 /// Gives a better error for a line that is not an instruction but belongs in the header, such as "servers: 3" after the

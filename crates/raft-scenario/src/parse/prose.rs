@@ -16,7 +16,7 @@
 
 use playground_text::mistakes;
 
-use super::action::{EXPECT, parse_action};
+use super::action::parse_action;
 use crate::caption::{Annotation, CaptionLine};
 use crate::error::{ParseError, ParseErrorKind};
 use crate::head::{Continuation, Head};
@@ -107,7 +107,11 @@ pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented
         Some(kind) if kind.cannot_continue(text) => return Err(swallowed_action_error(line)),
         Some(_) => true,
         // The line does not parse, but it could still be an action with a typo.
-        None => begins_like_expectation(line) || (!is_clearly_indented && begins_like_action(line)),
+        None => {
+            line.peek().eq_ignore_ascii_case("expect")
+                || begins_like_expectation(line)
+                || (!is_clearly_indented && begins_like_action(line))
+        }
     };
     let words = line.rest_as_written();
     if may_be_action && !ends_mid_sentence(text) && !words.ends_with(SENTENCE_ENDS) {
@@ -116,10 +120,10 @@ pub(super) fn check_continuation(text: &str, line: Line<'_>, is_clearly_indented
     Ok(())
 }
 
-/// Whether the line begins with "expect", or with a synonym of it and a server. A synonym alone is common in prose.
+/// Whether the line begins like "expect S1". "check" and "verify" do so in prose as well.
 fn begins_like_expectation(line: Line<'_>) -> bool {
     let mut rest = line.quiet_copy();
-    line.peek().eq_ignore_ascii_case("expect") || (rest.accept_any(EXPECT) && rest.is_at_server())
+    rest.accept_any(&["expect", "assert"]) && rest.is_at_server()
 }
 
 /// Whether the parser understands the first word, or the second word is a server, as in "crsh S1".

@@ -29,7 +29,7 @@ use crate::task::Choice;
 use crate::{
     Block, LocalizedText, MessageFault, MessageFilter, Scenario, ScriptAction, Warning, When, timeouts, warning,
 };
-use raft_sim::{Event, EventId, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
+use raft_sim::{ClientId, Event, EventId, ManualTimeout, Moment, Property, PropertyKind, Recording, World};
 
 /// The line number of a failure that concerns the whole script. Real lines count from 1.
 pub(super) const NO_LINE: usize = 0;
@@ -132,6 +132,8 @@ pub(super) struct ScriptRunner {
     pub(super) future_servers: Vec<FutureServer>,
     /// The servers whose events, messages or links the script is about, each with the first such line.
     pub(super) watched_servers: BTreeMap<NodeId, usize>,
+    /// The clients that expectations are about, each with the first such line.
+    watched_clients: BTreeMap<ClientId, usize>,
     /// The line of the last `when`, if it timed out.
     pub(super) missed_line: Option<usize>,
     /// The captions so far, each with its moment.
@@ -168,6 +170,7 @@ impl ScriptRunner {
             expected_refusers: expected_refusers(script_conditions(scenario)),
             future_servers: Vec::new(),
             watched_servers: BTreeMap::new(),
+            watched_clients: BTreeMap::new(),
             missed_line: None,
             stops: Vec::new(),
             notes: Vec::new(),
@@ -261,6 +264,9 @@ impl ScriptRunner {
 
     /// Records a failure unless all conditions are true now, counting the events of the whole history.
     fn check_expectation(&mut self, line: usize, text: &str, conditions: &[Condition]) {
+        for id in conditions.iter().filter_map(Condition::watched_client) {
+            self.watched_clients.entry(id).or_insert(line);
+        }
         match Condition::truth_of_all(conditions, self.context(Epoch::FIRST)) {
             Ok(true) => self.check_other_reading(line, conditions, Epoch::FIRST),
             Ok(false) => self.fail(line, text, FailureKind::False, conditions),
@@ -322,6 +328,16 @@ impl ScriptRunner {
         for FutureServer { line, text, id } in std::mem::take(&mut self.future_servers) {
             if self.world.server(id).is_none() {
                 self.fail_without_conditions(line, &text, FailureKind::NoServer(id));
+            }
+        }
+    }
+
+    /// An expectation about a client that never sends a request checks nothing.
+    pub(super) fn check_clients(&mut self) {
+        for (&id, &line) in &self.watched_clients {
+            if self.world.client(id).is_none() {
+                self.warnings
+                    .push(Warning::flaw(line, failures::client_is_missing(id.0)));
             }
         }
     }
