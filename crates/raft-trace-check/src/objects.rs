@@ -15,7 +15,7 @@ mod boundaries;
 
 use std::mem;
 
-use self::boundaries::{broken_len, find, is_long_event, line_feeds, object_start, opening};
+use self::boundaries::{broken_len, closes_array, find, is_long_event, line_feeds, object_start, opening, opens_array};
 use crate::etcd::EtcdReader;
 use crate::json::{self, JsonValue, Malformed};
 use crate::limits::{Limits, TooLarge};
@@ -24,6 +24,7 @@ use crate::other_logs::{self, OtherLog};
 use crate::problem::{self, Problem, Skipped};
 use crate::runs::RunMarkers;
 use crate::statement::Statements;
+use crate::test_notes::TEST_FAILED;
 use crate::{field_aliases, time, unread};
 
 /// How deeply events may be nested in other objects.
@@ -40,6 +41,8 @@ pub(crate) struct Objects {
     pub(crate) skipped: Vec<Skipped>,
     /// The first line with an event that was skipped, or not read in full.
     pub(crate) first_unread_line: Option<u32>,
+    /// Whether a JSON array has begun and not ended, so that the file must not end here.
+    pub(crate) is_in_array: bool,
     /// How the last event began, up to the end of its first field's name.
     event_opening: Vec<u8>,
     /// The kind of log that the lines before the first event resemble.
@@ -128,6 +131,7 @@ impl Objects {
         if self.other_log.is_none() && self.statements.records.is_empty() && line <= other_logs::LINES_MAX {
             self.other_log = OtherLog::of(&String::from_utf8_lossy(text));
         }
+        self.is_in_array = (self.is_in_array || opens_array(text)) && !closes_array(text);
         let origin = Origin {
             line,
             ..Origin::default()
@@ -138,6 +142,7 @@ impl Objects {
     /// Reads every object in a text, which can span several lines.
     fn read_text(&mut self, text: &[u8], mut origin: Origin) -> Result<(), TooLarge> {
         if object_start(text).is_none() {
+            self.check_rest(text, text, origin);
             let has_quoted_events = self.read_quoted(text, origin)?;
             if !has_quoted_events {
                 self.read_other_output(&String::from_utf8_lossy(text), origin.line);
@@ -153,6 +158,9 @@ impl Objects {
         let mut lines_counted_to = 0;
         let mut has_tried_torn = false;
         while let Some(start) = object_start(&text[at..]).map(|start| at + start) {
+            if unread::is_debris(&text[at..start]) {
+                self.lose_event(origin.line);
+            }
             origin.at_ns = time::logged(&text[at..start]).or(origin.at_ns);
             origin.line = origin.line.saturating_add(line_feeds(&text[lines_counted_to..start]));
             lines_counted_to = start;
@@ -167,7 +175,15 @@ impl Objects {
             };
             at = start + len;
         }
+        self.check_rest(text, &text[at..], origin);
         Ok(())
+    }
+
+    /// Looks at the `rest` of a text, after its last object, for what is left of a damaged line.
+    fn check_rest(&mut self, text: &[u8], rest: &[u8], origin: Origin) {
+        if unread::is_debris(rest) || (rest.ends_with(b"}") && unread::is_tail(text)) {
+            self.lose_event(origin.line);
+        }
     }
 
     /// Reads the object at the start of a text, or skips it if it has a syntax error. Returns its length, or `None` if
@@ -262,7 +278,7 @@ impl Objects {
             ParsedLine::Statement(run) => {
                 self.event_opening.clear();
                 self.event_opening.extend(opening(text).unwrap_or_default());
-                self.finish_event(run.as_deref(), records_before, facts_before, origin.line);
+                self.finish_event(&text[..len], run.as_deref(), records_before, facts_before, origin.line);
             }
             ParsedLine::Run(name) => {
                 self.marks.begin(records_before, &name);
@@ -277,7 +293,7 @@ impl Objects {
 
     /// Assigns the event that was just read to its run, and reports its unreadable fields. If the run has already
     /// ended, discards the event by truncating the records and facts to their earlier lengths.
-    fn finish_event(&mut self, run: Option<&str>, records_before: usize, facts_before: usize, line: u32) {
+    fn finish_event(&mut self, text: &[u8], run: Option<&str>, records_before: usize, facts_before: usize, line: u32) {
         if let Some(name) = run {
             self.marks.resume(records_before, name);
         }
@@ -285,7 +301,14 @@ impl Objects {
             self.statements.records.truncate(records_before);
             self.statements.facts.truncate(facts_before);
             self.skip(Problem::AfterEnd, line);
-        } else if self.field_problems.iter().any(unread::hides_fact) {
+            if find(text, TEST_FAILED.as_bytes()).is_some() {
+                self.lose_event(line);
+            }
+        } else if self
+            .field_problems
+            .iter()
+            .any(|problem| unread::hides_fact(text, problem))
+        {
             self.lose_event(line);
         }
         for problem in mem::take(&mut self.field_problems) {

@@ -31,7 +31,7 @@ pub struct Trace {
     pub runs: Vec<Run>,
     /// What could not be read.
     pub skipped: Vec<Skipped>,
-    /// The first line with an event that could not be read in full, which may hide a violation. Lines that are no
+    /// The first line with an event that could not be read in full, which may hide a violation. Lines that are not
     /// events, such as the program's other output, don't count.
     pub first_unread_line: Option<u32>,
     /// How many lines the file has.
@@ -139,7 +139,7 @@ impl Reader {
             .decoder
             .finish(&mut |text| self.lines.push(text, &mut parse_line))?;
         self.lines.finish(&mut parse_line)?;
-        if let Some(problem) = problem {
+        if let Some(problem) = problem.or(self.objects.is_in_array.then_some(Problem::CutOff)) {
             let line = self.lines.count.max(1);
             self.objects.skip(problem, line);
             self.objects.lose_event(line);

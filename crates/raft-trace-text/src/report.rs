@@ -11,8 +11,8 @@ playground_text::texts! {
     test_failed(step) = "The test that recorded this run failed:\n{step}\n", "记录这次运行的测试未通过：\n{step}\n";
     failed_anyway = "The test failed, although the trace shows no broken guarantee.", "测试未通过，不过从事件记录看，没有违反任何保证。";
     no_verdict(line) =
-        "There is no verdict, because not every event could be read, beginning at line {line}. The others break no guarantee.",
-        "从第 {line} 行起有事件未能读取，因此无法得出结论。其余事件没有违反任何保证。";
+        "Some events could not be read (the first is on line {line}), so there is no verdict. The remaining events break no guarantee.",
+        "有事件未能读取（第一处在第 {line} 行），因此无法得出结论。其余事件没有违反任何保证。";
     no_hints =
         "This trace was saved without hints, so only the failure is shown.",
         "这份事件记录保存时关闭了提示，所以只显示失败的现象。";

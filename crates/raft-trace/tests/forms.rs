@@ -270,8 +270,8 @@ fn verdict_mentions_skipped_events() {
     let without_opening_brace = &VOTE_C[1..];
     let unknown_field = r#"{"run":"x","node":"a"}"#;
     for (skipped, verdict) in [
-        (&*utf_16, "There is no verdict"),
-        (without_opening_brace, "There is no verdict"),
+        (&*utf_16, "there is no verdict"),
+        (without_opening_brace, "there is no verdict"),
         (unknown_field, "in the readable part."),
     ] {
         let text = report(&read(format!("{VOTE_B}\n {skipped}"))).text;

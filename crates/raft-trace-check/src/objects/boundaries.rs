@@ -54,6 +54,17 @@ pub(super) fn opening(text: &[u8]) -> Option<&[u8]> {
     Some(&text[..=colon])
 }
 
+/// Whether a line begins an array of objects.
+pub(super) fn opens_array(line: &[u8]) -> bool {
+    let items = line.strip_prefix(b"[").map(<[u8]>::trim_ascii_start);
+    items.is_some_and(|items| items.is_empty() || object_start(items) == Some(0))
+}
+
+/// Whether a line has a closing bracket after its last object.
+pub(super) fn closes_array(line: &[u8]) -> bool {
+    line.iter().rfind(|byte| b"}]".contains(byte)) == Some(&b']')
+}
+
 pub(super) fn find(text: &[u8], part: &[u8]) -> Option<usize> {
     text.windows(part.len()).position(|window| window == part)
 }

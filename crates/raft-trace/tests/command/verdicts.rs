@@ -32,6 +32,14 @@ fn an_event_that_cannot_be_read_leaves_no_verdict() {
         r#"{"t":0.3,"server":"S2","role":leader,"term":1}"#,
         r#"{"t":0.3,"ser{"t":0.4,"server":"S2","term":1}"#,
         r#"rver":"S2","role":"leader","term":1}"#,
+        r#","server":"S2","role":"leader","send":{"type":"AppendEntries","to":"S1"}}"#,
+        r#"{"type":"AppendEntries","to":"S1"}}"#,
+        r#"anic"}"#,
+        "1]}",
+        "\0\0\0\0\0\0\0\0",
+        r#"{"event":"test failed: panic"}"#,
+        r#"{"run":"a","event":"test failed: panic"}"#,
+        r#"{"node":"S2","role":"leader","term":1}"#,
         r#"{"server":"S2","role":"leader","term":1}"#,
         r#"{"t":"soon","server":"S2","role":"leader","term":1}"#,
         r#"{"t":0.3,"role":"leader","term":1}"#,
@@ -39,6 +47,8 @@ fn an_event_that_cannot_be_read_leaves_no_verdict() {
         r#"{"t":0.3,"event":"test failed: deadlock"}"#,
         r#"{"t":0.3,"node":"S2","state":"leader"}"#,
         r#"{"time":"2026-12-21T12:35:27Z","node":"S2","state":"leader","term":1}"#,
+        r#"{"t":0.3,"server":"S2","state":"leader","term":1}"#,
+        r#"{"run":"a"}{"end":"a"}{"t":0.3,"server":"S2","event":"test failed: panic"}"#,
         r#"{"t":0.3,"server":"S2","role":"boss","term":1}"#,
         r#"{"t":0.3,"server":"S2","role":"follower","term":"one"}"#,
         r#"{"t":0.3,"server":"S2","send":{"type":"RequestVote","to":"S1","term":[]}}"#,
@@ -46,11 +56,11 @@ fn an_event_that_cannot_be_read_leaves_no_verdict() {
         "{'t': 0.3, 'server': 'S2', 'role': 'leader', 'term': 1}",
         "{ t: 0.3, server: 'S2', role: 'leader', term: 1 }",
     ];
-    expect_with_each_line("unread", &lines, exit::ERROR, "beginning at line 3");
+    expect_with_each_line("unread", &lines, exit::ERROR, "the first is on line 3");
 }
 
 #[test]
-fn lines_that_are_no_events_are_harmless() {
+fn lines_that_are_not_events_are_harmless() {
     let lines = [
         "server: 2 term: 1 is starting an election at t: 5",
         "{1 2 [3]}",
@@ -60,6 +70,12 @@ fn lines_that_are_no_events_are_harmless() {
         r#"{"level":"info","server":"http","msg":"listening"}"#,
         r#"{"time":"2026-12-21T12:35:27Z","level":"INFO","msg":"request","id":4,"status":200}"#,
         r#"{"event":"request done","ms":12}"#,
+        r#"{"event":"start","ms":12}"#,
+        r#"{"time":"2026-12-21T12:35:27Z","msg":"login","role":"admin","status":"ok","entries":3}"#,
+        r#"{"level":"info","server":"api","commit":"a1b2c3"}"#,
+        "args={Term:1 Server:2} took ms: 5",
+        "}",
+        r#"{"t":0.3,"server":"S1","event":"batch","entries":3}"#,
         r#"{"server":{"port":80}}"#,
         r#"{"log":"hello\n","stream":"stdout","time":"2026-12-21T12:35:27Z"}"#,
         r#"DEBUG body={"key":"a very long val..."#,
@@ -73,7 +89,18 @@ fn lines_that_are_no_events_are_harmless() {
 fn a_field_that_is_always_misnamed_leaves_no_verdict() {
     let folder = folder("misnamed");
     fs::write(folder.join("trace"), two_leaders("S2").replace("role", "state")).unwrap();
-    expect(&folder, "trace", exit::ERROR, "beginning at line 1");
+    expect(&folder, "trace", exit::ERROR, "the first is on line 1");
+}
+
+#[test]
+fn an_array_that_does_not_end_leaves_no_verdict() {
+    let folder = folder("cut-array");
+    for separator in ["", "\n"] {
+        for (end, code) in [(",", exit::ERROR), ("", exit::ERROR), ("\n]", exit::SUCCESS)] {
+            fs::write(folder.join("trace"), format!("[{separator}{LATER}{end}")).unwrap();
+            expect(&folder, "trace", code, "");
+        }
+    }
 }
 
 #[test]
