@@ -149,7 +149,7 @@ test("an unsigned link is never merged, not even with itself", async () => {
 
 test("links tell apart the rows of a table that doesn’t", async () => {
   const signatures = { [UNSOLVED]: { name: "Bo Wu", id: "17" }, [ONE_MOVE]: { name: "Bo Wu", id: "23" } };
-  for (const column of ["Name,Bo Wu", "Timestamp,12/24 8:15"]) {
+  for (const column of ["Name,Bo Wu", "Email,lab@x.edu", "Timestamp,12/24 8:15"]) {
     const [heading, cell] = column.split(",");
     const text = [`${heading},Link`, ...[UNSOLVED, ONE_MOVE, ONE_MOVE].map((link) => `${cell},${link}`)].join("\n");
 
@@ -157,6 +157,20 @@ test("links tell apart the rows of a table that doesn’t", async () => {
 
     expect(students, heading).toMatchObject([{ submissions: 1 }, { submissions: 2 }]);
   }
+});
+
+test("a link in a comment is not graded, unless the links are nowhere else", async () => {
+  expect(await verdictsFor(`Name,Link,Any comments?\nAnn,${UNSOLVED},see ${ONE_MOVE}`)).toEqual(["unsolved"]);
+  expect(await verdictsFor(`Name,Comments\nAnn,${ONE_MOVE}`)).toEqual(["solved"]);
+});
+
+test("of a student’s rows that are graded by hand, the last one counts", async () => {
+  const list = await readList(`Name,Link\nAnn,${UNSOLVED}\nAnn,${ONE_MOVE}`, isWhole);
+  const grades = new Map([UNSOLVED, ONE_MOVE].map((link) => [fragmentOf(link), { verdict: "ungraded" }]));
+
+  const results = resultsOf(list, proposedColumns(list), grades, true);
+
+  expect(results.map(({ status }) => status)).toEqual(["repeat", "counted"]);
 });
 
 test("the export keeps each row’s own name and result", async () => {
@@ -193,12 +207,14 @@ test("a link is rejoined wherever it breaks, and the next name is left alone", a
 
 test("names agree despite their order, initials, accents and IDs", () => {
   expect(namesDiffer("Lee, A.", "ann lee")).toBe(false);
-  expect(namesDiffer("José <j@x.edu>", "Jose Díaz")).toBe(false);
+  expect(namesDiffer("José <j@x.edu>", "Jose Diaz")).toBe(false);
   expect(namesDiffer("2023001 王伟", "王 伟")).toBe(false);
   expect(namesDiffer("s1234567", "Ann")).toBe(false);
 
   expect(namesDiffer("Ann Lee", "Ann Kim")).toBe(true);
   expect(namesDiffer("王伟", "王伟杰")).toBe(true);
+  expect(namesDiffer("Văn Hùng", "Văn Hưng")).toBe(true);
+  expect(namesDiffer("Student 1001", "Student 1002")).toBe(true);
   expect(namesDiffer("Li Li", "Li Wei")).toBe(true);
   expect(namesDiffer("Student S", "Student T")).toBe(true);
   expect(namesDiffer("राम", "रीमा")).toBe(true);
@@ -307,6 +323,7 @@ isolated("a file that is no text replaces the grades with an error in the dialog
 
     await expect(dialog.getByRole("alert")).toHaveText(t("class.not_text", name));
     await expect(dialog.locator("tbody tr")).toHaveCount(0);
+    await expect(dialog.getByLabel(t("class.list"))).toHaveValue(`Ann,${ONE_MOVE}`);
   }
 });
 

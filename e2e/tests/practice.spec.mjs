@@ -129,3 +129,15 @@ isolated("handing in needs a name, and shows the remembered one even after a cla
     await expect(id).toHaveValue("017");
   }
 });
+
+isolated("starting over from a classmate’s link leaves their name and answer behind", async ({ page }) => {
+  const classmate = deflateRawSync("Bo Wu\tS3 takes over\t023\n").toString("base64url");
+  const solution = `index.html#puzzle=next-in-line&v1.2iUxpoiHiFUE7pmBAA&by=b1.${classmate}`;
+  const playground = await Playground.open(page, solution);
+  await expect(panel(playground)).toContainText("Bo Wu 023 · S3 takes over");
+
+  await playground.button(t("practice.solve_yourself")).click();
+
+  await expect(playground.button(t("practice.hint"))).toBeVisible();
+  await expect(panel(playground)).not.toContainText("Bo Wu");
+});

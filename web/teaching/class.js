@@ -83,22 +83,31 @@ export class ClassDialog {
     this.#grader?.free();
     this.#grader = grader;
 
+    this.#fileNote.querySelector("[role=alert]")?.remove();
     if (file) this.#loadFile(file);
     const onPick = (/** @type {string} */ link) => this.#fill(this.#homeworkField, link);
     this.#layOut(homeworkMenu(grader, lang, words, this.#homeworkLink, onPick));
 
     if (!this.#dialog.open) this.#dialog.showModal();
     this.#listField.focus();
-    this.#regrade();
+    // The old list stays, but its grades must not be taken for those of a file that was refused.
+    if (file?.refusedName === undefined) this.#regrade();
+    else this.#clearGrades();
+  }
+
+  #clearGrades() {
+    this.#grading?.abort();
+    for (const part of [this.#columnBoxes, this.#status, this.#results]) part.replaceChildren();
   }
 
   /** @param {import("../element/web.js").ClassFile} file */
   #loadFile({ text, guessed, refusedName }) {
-    this.#listField.value = text;
     this.#fileNote.replaceChildren();
     if (refusedName !== undefined) {
       this.#fileNote.append(html("span", { class: "wrong", role: "alert" }, this.#words("not_text", refusedName)));
+      return;
     }
+    this.#listField.value = text;
     if (!guessed) return;
     this.#fileNote.append(encodingMenu(guessed, this.#words, (decoded) => this.#fill(this.#listField, decoded)));
   }

@@ -24,6 +24,7 @@ crate::texts! {
     checking(done, of) = "Checking: {done} of {of}", "正在检查：{done}/{of}";
     no_links = "This text contains no links to solutions.", "这段文字里没有解法链接。";
     total_solved(solved, of) = "Solved: {solved} of {of} {of|student|students}", "共 {of} 人，{solved} 人解开";
+    total_students(students) = "{students} {students|student|students}", "共 {students} 人";
     total_other_puzzle(students) = "{students} with different homework", "{students} 人交的是别的题";
     total_of_puzzles(solved, of, puzzles) = "Solved: {solved} of {of} submissions for {puzzles} different puzzles", "解开 {solved} 份，共 {of} 份，涉及 {puzzles} 道不同的题";
     total_of_puzzle(title: &str, solved, of) = "{title}: {solved} of {of}", "{title}：{solved}/{of}";
@@ -89,6 +90,7 @@ crate::texts! {
     remark = "Not a student, so not counted.", "不是学生，未计入。";
     repeat = "Duplicate: another row is counted for this student.", "重复提交，以该生的另一行为准。";
     best_of(rows) = "The best of this student’s {rows} rows.", "该生共 {rows} 行，取最好的一次。";
+    last_of(rows) = "The last of this student’s {rows} rows. The others may have other answers.", "该生共 {rows} 行，这是最后一行，其他各行的作答可能不同。";
     damaged_name = "The name or ID has lost characters, so this student may be counted twice.", "姓名或学号里有丢失的字符，该生可能被重复统计。";
     other_name(name: &str) = "The link has another name: {name}.", "链接里的署名是“{name}”，与这一行不符。";
     twins(names: &str) = "Same moves at the same times as {names}.", "操作和时刻都与 {names} 相同。";

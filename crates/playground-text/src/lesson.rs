@@ -58,7 +58,8 @@ crate::texts! {
     change_hand_in = "Change", "修改";
     your_name = "Your name", "姓名";
     your_id = "Student ID (optional)", "学号（选填）";
-    check_name = "The link carries this name and ID. Check that they are yours.", "链接会带上姓名和学号，请确认是你本人的。";
+    needs_name = "Enter your name to get the link.", "填写姓名后才能复制链接。";
+    check_name = "Check that the name and the ID are yours.", "请确认姓名和学号是你本人的。";
     confirm_hand_in = "Confirm and copy the link", "确认并复制链接";
     your_answer = "Your answer or explanation", "文字作答或说明";
     pointer = "Pointer", "激光笔";

@@ -110,7 +110,7 @@ crate::texts! {
     link_damaged = "The link is truncated or damaged.", "链接不完整或已损坏。";
     other_task = "The goals or allowed moves in this link differ from the homework’s.", "这个链接里的目标或允许的操作与作业不同。";
     untouched_task = "The link is the task as it was set, without any work or written answer.", "链接就是原题，没有任何操作，也没有文字作答。";
-    not_the_task = "The link is not for this task.", "链接做的不是这道作业。";
+    not_the_task = "The link is not for this homework.", "这个链接不是本次作业的。";
     hand_in_damaged = "The name and answer in the link are truncated or damaged.", "链接里的署名和作答不完整或已损坏。";
     close = "Close the puzzle", "关闭谜题";
     no_moves = "The link opens the puzzle but contains no solution.", "链接里只有谜题，没有解法。";

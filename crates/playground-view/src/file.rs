@@ -22,8 +22,8 @@ pub enum OpenedFile {
 }
 
 impl OpenedFile {
-    /// Like [`OpenedFile::identify`], for a file that was dropped on the class list. Any text is `Other`, and anything
-    /// else is `Trace`, which the list refuses.
+    /// Like [`OpenedFile::identify`], for a file that was dropped on the class list. Any text is `Other`, and so is
+    /// anything else, but without a text.
     pub fn as_text(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> (OpenedFile, Option<String>) {
         let (text, guessed_encoding) = match decode(bytes, decoder, guess) {
             Ok(decoded) => (decoded.text, decoded.is_guess.then_some(decoded.encoding)),
@@ -32,7 +32,7 @@ impl OpenedFile {
         };
         let is_document = DOCUMENT_MARKS.iter().any(|mark| text.contains(mark));
         if is_document || text.contains(ARCHIVE_MARKS) || text.contains('\0') {
-            return (OpenedFile::Trace, None);
+            return (OpenedFile::Other(String::new()), None);
         }
         (OpenedFile::Other(text), guessed_encoding)
     }

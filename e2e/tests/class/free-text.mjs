@@ -30,6 +30,10 @@ export const FREE_TEXTS = {
     lines: ["老师好，{link}", "老师好，{link}"],
     names: ["老师好", "老师好"],
   },
+  "senders above lines that look like CSV": {
+    lines: ["王伟 2026/12/24 20:15", "老师好,{link}", "", "李娜 2026/12/24 20:16", "老师好,{link}"],
+    names: ["老师好", "老师好"],
+  },
   "the bare homework first": {
     lines: ["Ann: {homework}", "Bo: {link}"],
     names: ["Ann", "Bo"],

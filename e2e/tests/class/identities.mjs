@@ -188,12 +188,40 @@ export const IDENTITIES = {
     lines: ["姓名,学号,链接", "王伟,2301,{link}", "李芳,2302,{link}", "王伟，2301，{link}"],
     rowsPerStudent: [2, 1],
   },
+  "questions that mention a class, a section or a name": {
+    lines: [
+      "Email,What did you learn in class?,12: Which section of the paper explains this?,Name the winner,Link",
+      "a@x.edu,votes,5.2,oak,{link}",
+      "a@x.edu,terms,5.4,elm,{link}",
+    ],
+    rowsPerStudent: [2],
+  },
+  "a question for the class": {
+    lines: ["Student ID,Which section of the course are you in?,Link", "1,A,{link}", "1,B,{link}"],
+    rowsPerStudent: [1, 1],
+  },
+  "a damaged name beside an ID": {
+    lines: ["学号,姓名,链接", "01,李?,{link}", "01,王芳,{link}"],
+    rowsPerStudent: [1, 1],
+  },
+  "the same word in every row": {
+    lines: ["Done\t{link}", "Done\t{link}"],
+    rowsPerStudent: [1, 1],
+  },
   "a typed table": {
     lines: ["Name, Link", "Ann, {link}", "Ann, {link}"],
     rowsPerStudent: [2],
   },
   "damaged names": {
-    lines: ["李芳\t{link}", "李芳\t{link}", "李?\t{link}", "李?\t{link}", "李\ufffd\t{link}", "李\ufffd\t{link}"],
+    lines: [
+      "姓名\t链接",
+      "李芳\t{link}",
+      "李芳\t{link}",
+      "李?\t{link}",
+      "李?\t{link}",
+      "李\ufffd\t{link}",
+      "李\ufffd\t{link}",
+    ],
     rowsPerStudent: [2, 1, 1, 1, 1],
   },
 };

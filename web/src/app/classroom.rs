@@ -8,7 +8,7 @@
 
 use std::rc::Rc;
 
-use playground_session::lesson::{Edit, HandIn, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
+use playground_session::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
 use playground_session::model::Selection;
 use playground_session::model::example::{ExampleOrigin, OpenExample};
 use playground_session::session::{Action, example_text};
@@ -21,11 +21,7 @@ use crate::menus::share::ShareStatus;
 use crate::page::classroom::Classroom;
 use crate::page::frame;
 use crate::ui::lesson_intent::{LessonIntent, LessonSource};
-use crate::ui::storage::StorageItem;
 use crate::ui::{Intent, Tab};
-
-/// The name and the ID with which this browser's user hands in homework.
-const SIGNATURE: StorageItem = StorageItem::local("raft-playground-student");
 
 impl App {
     pub(super) fn on_lesson_intent(&mut self, ctx: &Context<App>, intent: LessonIntent) {
@@ -110,16 +106,19 @@ impl App {
             LessonIntent::Close => classroom.progress = None,
 
             // Filling in homework.
+            LessonIntent::RestartHomework => {
+                classroom.drop_foreign_hand_in();
+                let target = classroom.progress.as_mut()?.go_to(0)?;
+                return Some(Navigation::to(target, open));
+            }
+            LessonIntent::RestartPuzzle => {
+                classroom.drop_foreign_hand_in();
+                return Some(Navigation::Act(Action::GoToStop(0)));
+            }
             LessonIntent::OpenHandIn => self.recall_signature(classroom.hand_in_for(open)?),
-            LessonIntent::EditName(name) => {
-                classroom.hand_in_for(open)?.name = name;
-                self.remember_signature(&classroom.hand_in);
-            }
-            LessonIntent::EditId(id) => {
-                classroom.hand_in_for(open)?.id = id;
-                self.remember_signature(&classroom.hand_in);
-            }
-            LessonIntent::EditAnswer(answer) => classroom.hand_in_for(open)?.answer = answer,
+            LessonIntent::EditName(name) => self.edit_hand_in(classroom, open, |hand_in| hand_in.name = name),
+            LessonIntent::EditId(id) => self.edit_hand_in(classroom, open, |hand_in| hand_in.id = id),
+            LessonIntent::EditAnswer(answer) => self.edit_hand_in(classroom, open, |hand_in| hand_in.answer = answer),
 
             // Restoring the page's saved state (a "visit") after a reload or the browser's Back or Forward.
             LessonIntent::Returned(text) => {
@@ -135,24 +134,6 @@ impl App {
             LessonIntent::ResumeExperiment => return self.resume_experiment(classroom, open),
         }
         None
-    }
-
-    /// Fills in the name and the ID that were last typed in this browser. They replace those that came with a link,
-    /// which may be a classmate's.
-    fn recall_signature(&self, hand_in: &mut HandIn) {
-        if self.appearance.is_full_page
-            && let Some(signature) = SIGNATURE.read()
-        {
-            hand_in.sign(&signature);
-        }
-    }
-
-    /// An embed stores nothing.
-    fn remember_signature(&self, hand_in: &HandIn) {
-        // If the write fails, an older name must not replace the new one.
-        if self.appearance.is_full_page && SIGNATURE.write(&hand_in.signature()).is_none() {
-            SIGNATURE.remove();
-        }
     }
 
     /// Restores the changes that the user had made to an example before a reload (their "experiment"), now that the

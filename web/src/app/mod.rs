@@ -41,6 +41,7 @@ mod reader;
 mod reporting;
 mod root;
 mod scenarios;
+mod signature;
 pub(crate) mod snapshot;
 mod startup;
 pub(crate) mod still;

@@ -34,6 +34,7 @@ impl App {
             self.report_problems(ctx, Rc::new([practice::hand_in_damaged()]));
         }
         classroom.hand_in = hand_in.and_then(Result::ok).unwrap_or_default();
+        classroom.is_hand_in_foreign = !classroom.hand_in.is_empty() && !self.is_signed_by_user(&classroom.hand_in);
 
         match Lesson::in_link(link) {
             Some(Ok(lesson)) => {

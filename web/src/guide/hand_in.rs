@@ -50,6 +50,12 @@ pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> H
     let on_input = |edit: fn(Rc<str>) -> LessonIntent| {
         ui.on_some(move |event: InputEvent| Some(edit(dom::typed_text(&event)?.into())))
     };
+    let lacks_name = hand_in.name.trim().is_empty();
+    let hint = if lacks_name {
+        words::needs_name()
+    } else {
+        words::check_name()
+    };
     html! {
         <div
             class="popover hand-in"
@@ -95,8 +101,8 @@ pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> H
                     oninput={on_input(LessonIntent::EditAnswer)}
                 />
             </label>
-            <p>{ words::check_name().text(ui.locale) }</p>
-            <button class="primary" disabled={hand_in.name.trim().is_empty()} onclick={ui.click(Intent::Share("link"))}>
+            <p>{ hint.text(ui.locale) }</p>
+            <button class="primary" disabled={lacks_name} onclick={ui.click(Intent::Share("link"))}>
                 { words::confirm_hand_in().text(ui.locale) }
             </button>
             <div class="shared" role="status">{ share::status_message(share_status, ui) }</div>

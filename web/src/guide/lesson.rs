@@ -114,7 +114,7 @@ fn homework_buttons(props: &Props) -> Html {
     html! {
         <div class="foot">
             { hand_in::opening_button(Some("plain"), &words::hand_in(), ui) }
-            <button class="plain" onclick={ui.click(LessonIntent::GoTo(0))}>
+            <button class="plain" onclick={ui.click(LessonIntent::RestartHomework)}>
                 { words::start_again().text(ui.locale) }
             </button>
         </div>

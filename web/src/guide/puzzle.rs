@@ -23,11 +23,12 @@ use yew::prelude::*;
 use super::example::button;
 use super::{goals, hand_in};
 use crate::menus::share::{self, ShareStatus};
+use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::prose::prose;
 use crate::ui::solved::Solved;
 use crate::ui::{Intent, Ui};
 
-const RESTART: Action = Action::GoToStop(0);
+const RESTART: LessonIntent = LessonIntent::RestartPuzzle;
 /// The class of an emphasized button.
 const PRIMARY: Option<&str> = Some("primary");
 

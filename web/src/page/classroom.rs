@@ -31,8 +31,10 @@ pub(crate) struct Classroom {
     pub(crate) progress: Option<LessonProgress>,
     /// The lesson most recently taught in this browser.
     pub(crate) last_taught: Option<LessonProgress>,
-    /// The student's name and written answer.
+    /// The student's name, ID and written answer.
     pub(crate) hand_in: HandIn,
+    /// Whether `hand_in` came with a link, and nothing says that it is this user's.
+    pub(crate) is_hand_in_foreign: bool,
     /// Whether the lecturer's pointer is switched on.
     pub(crate) is_pointing: bool,
     /// After a reload: the user's changes that have yet to be restored.
@@ -58,6 +60,13 @@ impl Classroom {
         let lesson = self.progress.as_ref().map(LessonProgress::lesson);
         self.hand_in = HandIn::for_task(&self.hand_in, lesson, open)?;
         Some(&mut self.hand_in)
+    }
+
+    /// Somebody who starts over from a classmate's link does not take that classmate's name and answer along.
+    pub(crate) fn drop_foreign_hand_in(&mut self) {
+        if std::mem::take(&mut self.is_hand_in_foreign) {
+            self.hand_in = HandIn::default();
+        }
     }
 
     /// Reloads both lessons, because another tab may have changed them. Returns whether the user's stored lesson may

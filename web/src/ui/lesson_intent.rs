@@ -40,6 +40,9 @@ pub(crate) enum LessonIntent {
     TogglePointer,
     /// Ends the lesson that is being taught.
     Close,
+    /// These go back to the beginning of homework or of a puzzle.
+    RestartHomework,
+    RestartPuzzle,
 
     // Filling in homework. Each field has its own intent, because the form can lag behind fast typing.
     OpenHandIn,

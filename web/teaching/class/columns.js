@@ -9,6 +9,14 @@ import { mayBeName } from "./names.js";
  * @typedef {"id" | "email" | "name" | "group" | "time" | "link" | "incidental" | "empty" | "other"} Kind
  */
 
+const GROUP =
+  /\b(class|section|group|team|school|cohort|slot|birth)|班|年级|小组|组[名号别]|学校|学院|院系|专业|上课|出生/;
+/** A heading of up to four words or seven Chinese characters, and a longer one that asks where the student belongs. */
+const ASKS_FOR_GROUP =
+  /^(?!.*\p{sc=Han})\S+( \S+){0,3}$|^.{1,7}$|\byour (\w+ ){0,2}\w+\W*$|\byou (in|enrolled|attend|belong)|所在|[你您]的班/u;
+const QUESTION_NUMBER = /^\d+ ?[:.、] ?/;
+const HINT_IN_BRACKETS = / ?[(（].*[)）]/;
+
 /**
  * Patterns for lowercase headings, in several languages. The first match decides.
  * @type {[Kind, RegExp][]}
@@ -23,14 +31,15 @@ const HEADINGS = [
   ["other", /teacher|instructor|professor|lecturer|supervisor|advis[eo]r|grader|reviewer|marker|tutor|\bta\b/],
   ["other", /partner|collaborator|teammate|\bparent\b|guardian|教师|老师|导师|助教|队友|批[阅改]/],
   // A question about the homework can mention an ID or the class.
-  ["other", /^(did|do|have|are) you\b|^(how|why|explain|describe)\b|是否/],
+  ["other", /^(did|do|have|are) you\b|^(how|why|explain|describe|what (did|do|does))\b|是否/],
+  ["other", /^name (the|an?|one|two)\b|\bname of (the|an?)\b/],
   // Headings that are unmistakably about the student.
   ["email", /\be-?mail|邮箱|邮件/],
   ["id", /(student|user|login|net|campus|university|defined|reg\.?|registration) ?(id|no|nr|number)\b|学号|學號/],
   ["name", /(submitted|handed in) by|submitter|(your|full) name|姓名|提交[者人]|填写[者人]/],
   // A class or a team, a time, or the coursework. These catch "Team ID" and "Assignment name" before the rules below.
-  ["group", /\b(class|section|group|team|school|cohort|slot|birth)|班|小组|组[名号别]|学校|学院|院系|专业|上课|出生/],
-  ["group", /^(period|homeroom|klasse|kurs|cla(s|ss)e|gr(upp|oup)e|grupo|turma|年级|组|クラス)$/],
+  ["group", GROUP],
+  ["group", /^(form|year|sec|course|lab|period|homeroom|klasse|kurs|cla(s|ss)e|gr(upp|oup)e|grupo|turma|组|クラス)$/],
   ["time", /\b(time|timestamp|date|datum|duration)\b|时间|時間|日期|时长/],
   ["other", /assignment|homework|exercise|task|course|module|\blab\b|quiz|project|puzzle|file/],
   ["other", /submission|respon[sd]|attempt|question|作业|课程|任务|题目|文件|序号|编号/],
@@ -47,7 +56,7 @@ const isEmail = (/** @type {string} */ text) => EMAIL.exec(text)?.[0] === text;
 /** A number that is too long for a score or a duration, or that has leading zeros. */
 const isStudentNumber = (/** @type {string} */ text) => /^[a-z]{0,3}(\d{5,}|0\d\d+)$/i.test(text);
 /** What people and programs write in place of a value. */
-const BLANK = /^(|[-–—/]+|0|n\/a|none|null|unknown|anonymous|无|匿名|[(（]空[)）])$/i;
+const BLANK = /^(|[-–—/]+|0|n\/a|none|null|unknown|tb[ad]|anonymous|无|暂无|待定|不知道|忘了|匿名|[(（]空[)）])$/i;
 const CLOCK = /\d{1,2}:\d\d(:\d\d)?/g;
 
 /**
@@ -116,9 +125,15 @@ export function keyColumns({ kinds, headings }) {
  * @param {import("./list.js").List} list
  */
 export function proposedColumns(list) {
-  const { kinds, isFreeText } = list;
+  const { kinds, headings, rows, isFreeText } = list;
   if (isFreeText || columnsOf(kinds, "id", "email", "name").length === 0) return [];
   if (keyColumns(list).length > 0) return columnsOf(kinds, "id", "email", "name", "group");
+
+  // Without a header, words that repeat in most rows are more likely a greeting than a class's names.
+  const students = rows.filter(({ isRemark }) => !isRemark);
+  const personal = columnsOf(kinds, "id", "name");
+  const distinct = new Set(students.map(({ cells }) => String(personal.map((column) => cells[column])))).size;
+  if (!headings && distinct < Math.max(students.length / 2, Math.min(students.length, 2))) return [];
   return columnsOf(kinds, "id", "name", "group", "other");
 }
 
@@ -139,13 +154,18 @@ export const columnsOf = (kinds, ...wanted) => [...kinds.keys()].filter((column)
 
 /** @param {string} heading */
 function kindOfHeading(heading) {
-  const words = heading.trim().toLowerCase().replaceAll("_", " ");
-  return HEADINGS.find(([, pattern]) => pattern.test(words))?.[0];
+  const words = heading.trim().toLowerCase().replaceAll("_", " ").replace(QUESTION_NUMBER, "");
+  const [kind, pattern] = HEADINGS.find(([, pattern]) => pattern.test(words)) ?? [];
+  // "Which section of the paper explains this?" is a question of the homework.
+  return pattern === GROUP && !ASKS_FOR_GROUP.test(words.replace(HINT_IN_BRACKETS, "")) ? "other" : kind;
 }
 
 /** @type {(text: string) => boolean} Whether a cell is a heading for IDs, email addresses, names or links. */
 export const isHeading = (text) =>
   !text.includes("@") && ["id", "email", "name", "link"].includes(kindOfHeading(text.replace(ADDRESS, "")) ?? "");
+
+/** @param {string} text */
+export const isCommentHeading = (text) => kindOfHeading(text) === "incidental";
 
 /** @param {string} text */
 export const isBlank = (text) => BLANK.test(text.trim());

@@ -8,10 +8,11 @@ import { comparable } from "./students.js";
 /**
  * Finds the rows that share a name, an ID or an email address with another student's row.
  * @param {Result[]} results Their students have been numbered.
- * @param {number[]} columns The columns that can keep students apart.
+ * @param {number[]} checked The columns that identify a student.
+ * @param {number[]} telling All columns that can keep students apart. They are named only if no checked one differs.
  * @returns {Map<Result, number[]>} For each such row, the columns in which those rows differ.
  */
-export function findLookalikes(results, columns) {
+export function findLookalikes(results, checked, telling) {
   const traits = results.flatMap((result) => {
     const { ids, name } = result.identity;
     const texts = [...ids, name && `name:${name}`];
@@ -23,9 +24,9 @@ export function findLookalikes(results, columns) {
   for (const sharers of groupBy(traits, ({ trait }) => trait)) {
     const alike = sharers.map(({ result }) => result);
     if (alike.every(({ student }) => student === alike[0].student)) continue;
-    const differing = columns.filter(
-      (column) => new Set(alike.map(({ row }) => comparable(row.cells[column]))).size > 1,
-    );
+    const differs = (/** @type {number} */ column) =>
+      new Set(alike.map(({ row }) => comparable(row.cells[column]))).size > 1;
+    const differing = (checked.some(differs) ? checked : telling).filter(differs);
     for (const result of alike) lookalikes.set(result, [...(lookalikes.get(result) ?? []), ...differing]);
   }
   return lookalikes;

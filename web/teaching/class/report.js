@@ -40,6 +40,9 @@ export function summarize(list, results, hasHomework, words) {
   const skipped = list.titleRows + results.filter(({ status }) => status === "remark").length;
   if (skipped > 0) sentences.push(words("total_remarks", skipped));
 
+  if (puzzlesIn(counted).length === 0 && withVerdict("ungraded").length > 0) {
+    return [words("total_students", counted.length), ...sentences].join(" · ");
+  }
   const puzzles = hasHomework ? [] : puzzlesIn(counted);
   if (puzzles.length <= 1) return [words("total_solved", ...scoreOf(counted)), ...sentences].join(" · ");
   const total = words("total_of_puzzles", ...scoreOf(counted), puzzles.length);
@@ -126,7 +129,9 @@ function writeNote(result, list, words) {
   const sentences = [
     isUnsigned && words("unsigned"),
     status === "repeat" && words("repeat"),
-    status === "counted" && submissions > 1 && words("best_of", submissions),
+    status === "counted" &&
+      submissions > 1 &&
+      words(grade?.verdict === "ungraded" ? "last_of" : "best_of", submissions),
     isJoinedByName && words("joined_by_name"),
     separatedBy &&
       (separatedBy.length > 0 ? words("separated_by", nameColumns(list, separatedBy, words)) : words("separated")),

@@ -7,7 +7,7 @@ import { columnsOf, isBlank } from "./columns.js";
 import { findLookalikes } from "./doubts.js";
 import { withSignature } from "./free-text.js";
 import { groupBy } from "./group-by.js";
-import { namesDiffer } from "./names.js";
+import { isDamaged, namesDiffer } from "./names.js";
 import { groupByStudent, identifier, tellingColumns } from "./students.js";
 
 /** @import { Grade } from "../../element/web.js" */
@@ -47,7 +47,12 @@ export function resultsOf(list, identifying, grades, hasHomework) {
   const countsEachPuzzle = !hasHomework && puzzlesIn(results).length > 1;
   for (const [student, own] of students.entries()) {
     const isJoinedByName = own.length > 1 && own.some(({ identity }) => identity.ids.length === 0);
-    const bestFirst = own.toSorted((one, other) => compareGrades(one.grade, other.grade));
+    // Work that is graded by hand has no best row, so the last one counts.
+    const position = (/** @type {Result} */ result) =>
+      (result.grade?.verdict === "ungraded" ? -1 : 1) * results.indexOf(result);
+    const bestFirst = own.toSorted(
+      (one, other) => compareGrades(one.grade, other.grade) || position(one) - position(other),
+    );
     for (const attempts of countsEachPuzzle ? groupBy(bestFirst, ({ grade }) => grade?.puzzle) : [bestFirst]) {
       for (const result of attempts) {
         Object.assign(result, { student, isJoinedByName, submissions: attempts.length });
@@ -57,8 +62,8 @@ export function resultsOf(list, identifying, grades, hasHomework) {
   }
 
   const studentRows = students.flat();
-  const telling = list.isFreeText ? columnsOf(list.kinds, "name", "id") : tellingColumns(list, identifying);
-  for (const [result, columns] of findLookalikes(studentRows, telling)) result.separatedBy = columns;
+  for (const [result, columns] of findLookalikes(studentRows, identifying, tellingColumns(list, identifying)))
+    result.separatedBy = columns;
   noteTwins(studentRows);
   return results;
 }
@@ -99,7 +104,7 @@ function resultOf(pastedRow, { kinds, isFreeText }, identifying, grades, identif
     identity,
     status: row.isRemark ? "remark" : "counted",
     submissions: 1,
-    hasOtherName: namesDiffer(namesInRow.join(" "), signature),
+    hasOtherName: !namesInRow.some(isDamaged) && namesDiffer(namesInRow.join(" "), signature),
     isUnsigned: grade !== undefined && identifying.length === 0 && !identity.whole,
     twins: [],
   };

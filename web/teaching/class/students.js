@@ -5,6 +5,7 @@
 // - Rows with a *key*, which is an ID or an email address, need a common key, and no checked column may disagree.
 // - Rows without a key must be equal in everything but their links, times and comments.
 // - If no column is checked, as in free text, the name and the ID in the link take the place of those columns.
+// - Unless a key and a name agree, links that different students have signed keep their rows apart.
 //
 // The result does not depend on the order of the rows.
 
@@ -37,7 +38,7 @@ export const comparable = (cell) => (isBlank(cell) && cell.trim() !== "0" ? "" :
  * @type {(list: List, checked: number[]) => number[]}
  */
 export function tellingColumns(list, checked) {
-  if (checked.length === 0) return columnsOf(list.kinds, "group", "other");
+  if (checked.length === 0) return columnsOf(list.kinds, "id", "email", "name", "group", "other");
   const hasKeys = keyColumns(list).some((column) => checked.includes(column));
   return hasKeys ? [...new Set([...checked, ...columnsOf(list.kinds, "other")])] : checked;
 }
@@ -51,6 +52,7 @@ export function identifier(list, checked) {
   const keyed = keyColumns(list).filter((column) => checked.includes(column));
   const telling = tellingColumns(list, checked);
   const names = checked.filter((column) => kinds[column] === "name");
+  const descriptive = checked.filter((column) => kinds[column] === "name" || kinds[column] === "group");
   const others = checked.filter((column) => kinds[column] !== "name");
   // Equal classes name nobody, unless the teacher has checked nothing better.
   const personal = checked.filter((column) => ["id", "email", "name"].includes(kinds[column]));
@@ -65,11 +67,14 @@ export function identifier(list, checked) {
     const isKey = (/** @type {number} */ column) =>
       kinds[column] === "email" ? EMAIL.test(legible(column)) : !isBlank(legible(column));
     const keyOf = (/** @type {number} */ column) => `${column}:${legible(column)}`;
-    const keys = keyed.filter(isKey).map(keyOf);
+    // A name or a class that has lost characters could be anybody's.
+    const isGarbled = descriptive.some((column) => isDamaged(texts[column]));
+    const keys = isGarbled ? [] : keyed.filter(isKey).map(keyOf);
 
     const signature = { name: normalizeName(grade?.name ?? ""), id: comparable(grade?.id ?? "") };
     const who = checked.length > 0 ? naming.map((column) => texts[column]) : [signature.name, signature.id];
-    const isNamed = who.some((text) => !isBlank(text)) && !naming.some((column) => isDamaged(texts[column]));
+    const isNamed =
+      who.some((text) => !isBlank(text)) && !isGarbled && !naming.some((column) => isDamaged(texts[column]));
     const whole = isNamed ? JSON.stringify([who, telling.map((column) => texts[column])]) : "";
 
     const name = checked.length > 0 ? names.map((column) => texts[column]).join(" ") : signature.name;
@@ -88,7 +93,10 @@ export function groupByStudent(rows) {
   const withKeys = rows.filter(({ identity }) => identity.keys.length > 0);
   const withoutKeys = rows.filter(({ identity }) => identity.keys.length === 0);
   const equalRows = groupBy(withoutKeys, (row) => row.identity.whole || row);
-  return [...groupByKeys(withKeys), ...equalRows.flatMap(splitBySignature)];
+  // Where the table confirms a key with a name, a link with another signature is a copy, not another student's.
+  const splitIfNameless = (/** @type {Row[]} */ own) =>
+    own.every(({ identity }) => identity.name) ? [own] : splitBySignature(own);
+  return [...groupByKeys(withKeys).flatMap(splitIfNameless), ...equalRows.flatMap(splitBySignature)];
 }
 
 /**

@@ -6,9 +6,10 @@
 
 import Papa from "papaparse";
 
-import { classifyColumns, columnsOf, isBlank, isHeading, isTimestamp } from "./columns.js";
+import { classifyColumns, columnsOf, isBlank, isCommentHeading, isHeading, isTimestamp } from "./columns.js";
 import { ADDRESS, hasLink, hasMoves, linksIn } from "./links.js";
-import { isTitle, mayBeName } from "./names.js";
+import { mayBeName } from "./names.js";
+import { isTitle } from "./titles.js";
 
 const SEPARATORS = ["\t", ",", ";", "|", "，"];
 const ID_OR_EMAIL = /^[a-z]{0,3}\d{3,}$|^\S+@\S+\.\S+$/i;
@@ -16,6 +17,8 @@ const ID_OR_EMAIL = /^[a-z]{0,3}\d{3,}$|^\S+@\S+\.\S+$/i;
 const TEST_STUDENT = /^(student, test|test student)$/i;
 /** A longer text that mentions a name or a link may be a sentence. */
 const HEADING_WORDS_MAX = 3;
+/** Without a header, more lines than this must have several cells. In a chat, every other one names a sender. */
+const SPLIT_SHARE_MIN = 2 / 3;
 const YEAR = /\d{4}/;
 /** The line of dashes below a Markdown table's header, and the bars at both ends of each row. */
 const MARKDOWN_FRAME = /^[ |:-]+$|^[ \t]*\||\|[ \t]*$/gm;
@@ -44,7 +47,9 @@ export function readTable(text) {
 
   // A column without anybody's moves only repeats the assignment's link, as Blackboard's column of questions does.
   const columns = padded[0].map((_, column) => body.map((cells) => cells[column]));
-  const answerColumns = withSubmittedLinks(columns);
+  // A comment can quote a classmate's link.
+  const uncommented = columns.filter((_, column) => !isCommentHeading(headings?.[column] ?? ""));
+  const answerColumns = withSubmittedLinks(uncommented.flat().some(hasMoves) ? uncommented : columns);
   const rows = body.map((cells, nth) => ({
     cells,
     links: [...new Set(answerColumns.flatMap((column) => linksIn(column[nth])))],
@@ -79,7 +84,8 @@ function splitAt(text, separator) {
   const end = lines.indexOf(submissions[submissions.length - 1]) + 1;
   const body = lines.slice(hasKnownHeader ? headerIndex : start, end);
   const rows = body.filter((cells) => cells.length > 1 || !isTitle(cells));
-  if (!holdsForMost(rows, (cells) => cells.length > 1)) return undefined;
+  const splitShare = rows.filter((cells) => cells.length > 1).length / rows.length;
+  if (splitShare <= (hasKnownHeader ? 1 / 2 : SPLIT_SHARE_MIN)) return undefined;
 
   // Sentences have commas too. Taking "Sorry, LINK" for a row would make "Sorry" a name, so such lines need a header
   // that leaves no doubt. In any other table, the links have a cell of their own, or there are tabs or known headings.

@@ -181,16 +181,12 @@ impl Grader {
 
     /// Grades a link that opens `target`, which is no puzzle. `linked_task` is the task that the link carries.
     fn grade_open_ended(&self, target: &LinkTarget, linked_task: Option<&Moment>, has_answer: bool) -> Grade {
-        let set_task = match &self.homework {
-            Some(Homework::Task(task)) => Some(task),
+        let set_task = match (&self.homework, linked_task) {
+            (Some(Homework::Puzzle(_)), Some(_)) => return self.not_the_task(),
+            (Some(Homework::Task(set)), Some(linked)) if set.target != linked.target => return self.not_the_task(),
+            (Some(Homework::Task(set)), _) => Some(set),
             _ => None,
         };
-        if set_task
-            .zip(linked_task)
-            .is_some_and(|(set, linked)| set.target != linked.target)
-        {
-            return self.not_the_task();
-        }
         let task = set_task.or(linked_task);
         if !has_answer && task.is_some_and(|task| adds_nothing(target, &task.target)) {
             return self.invalid_grade(&words::untouched_task());

@@ -63,7 +63,7 @@ impl HandIn {
     /// The name and the ID, for the browser to remember.
     pub fn signature(&self) -> String {
         let mut record = String::new();
-        records::write(&mut record, &[&self.name, &self.id]);
+        records::write(&mut record, &[self.name.trim(), self.id.trim()]);
         record
     }
 

@@ -216,6 +216,8 @@ fn an_open_ended_task_can_be_the_homework() {
     let other_task = task_at(&Session::new(2)).link().unwrap();
     let [_, code] = attempt(&mut open(&played(next_in_line())));
     for link in [other_task, format!("puzzle=next-in-line&{code}")] {
-        assert_grade(&mut grader, &link, Different, "", "not for this task");
+        assert_grade(&mut grader, &link, Different, "", "not for this homework");
     }
+    grader.set_homework("puzzle=next-in-line");
+    assert_grade(&mut grader, &worked_on, Different, "", "not for this homework");
 }
