@@ -93,6 +93,9 @@ test("doubtful pairs are pointed out, with the columns to check", async () => {
     ["Name,Desk", "Bo Wu,left", "bo wu,Left", joined],
     ["Name,Student ID,Desk", "Bo Wu,2023001,left", "Bo Wu,2023001,right", []],
     ["Name,Student ID", "Bo Wu,2023001", "Ann Lee,2023002", []],
+    ["Class,Student ID,Name", "A,1,Bo Wu", "B,1,Ann Lee", []],
+    ["Class,Student ID,Name", "A,1,Bo Wu", "A,1,Ann Lee", separated("Name")],
+    ["Class,Student ID,Name", "A,1,Bo Wu", "B,1,Bo Wu", separated("Class")],
   ]) {
     const text = `${header},Link\n${first},${ONE_MOVE}\n${second},${UNSOLVED}`;
 

@@ -95,7 +95,7 @@ pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> H
             <label>
                 { words::your_answer().text(ui.locale) }
                 <textarea
-                    rows="3"
+                    rows="2"
                     maxlength={NOTE_MAX.to_string()}
                     value={hand_in.answer.to_string()}
                     oninput={on_input(LessonIntent::EditAnswer)}

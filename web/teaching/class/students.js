@@ -21,6 +21,7 @@ import { isDamaged, namesDiffer, normalizeName } from "./names.js";
  * @property {string[]} keys Each begins with its column, so that keys from different columns never match.
  * @property {string[]} ids The keys, and whatever else looks like an ID.
  * @property {string} name
+ * @property {string} group The class or the team.
  * @property {string[]} values The checked cells other than the name. One that is blank or damaged is "".
  * @property {string} whole Everything that has to be equal without a key, or "" if that names nobody.
  * @property {{ name: string, id: string }} signature
@@ -52,7 +53,7 @@ export function identifier(list, checked) {
   const keyed = keyColumns(list).filter((column) => checked.includes(column));
   const telling = tellingColumns(list, checked);
   const names = checked.filter((column) => kinds[column] === "name");
-  const descriptive = checked.filter((column) => kinds[column] === "name" || kinds[column] === "group");
+  const groups = checked.filter((column) => kinds[column] === "group");
   const others = checked.filter((column) => kinds[column] !== "name");
   // Equal classes name nobody, unless the teacher has checked nothing better.
   const personal = checked.filter((column) => ["id", "email", "name"].includes(kinds[column]));
@@ -68,7 +69,7 @@ export function identifier(list, checked) {
       kinds[column] === "email" ? EMAIL.test(legible(column)) : !isBlank(legible(column));
     const keyOf = (/** @type {number} */ column) => `${column}:${legible(column)}`;
     // A name or a class that has lost characters could be anybody's.
-    const isGarbled = descriptive.some((column) => isDamaged(texts[column]));
+    const isGarbled = [...names, ...groups].some((column) => isDamaged(texts[column]));
     const keys = isGarbled ? [] : keyed.filter(isKey).map(keyOf);
 
     const signature = { name: normalizeName(grade?.name ?? ""), id: comparable(grade?.id ?? "") };
@@ -80,7 +81,8 @@ export function identifier(list, checked) {
     const name = checked.length > 0 ? names.map((column) => texts[column]).join(" ") : signature.name;
     const numbers = personal.filter((column) => kinds[column] !== "name" && isKey(column));
     const ids = checked.length > 0 ? numbers.map(keyOf) : [signature.id].filter(Boolean);
-    return { keys, ids, name: name.trim(), values: others.map(legible), whole, signature };
+    const group = groups.map((column) => texts[column]).join(" ");
+    return { keys, ids, name: name.trim(), group: group.trim(), values: others.map(legible), whole, signature };
   };
 }
 
