@@ -523,15 +523,17 @@ test("a value that is too large is refused with a short message", () => {
   }
 });
 
-test("a script that needs an older behavior gets a note, and fails if it names the current version", () => {
+test("a script that needs an older behavior fails, until it has the header lines that the failure names", () => {
   // This script expects a deposed leader not to answer its client, which was only true in older releases.
   const older =
     "title: t\noptions: check-quorum\nat 0 ms: time out S1\nwhen S1 has all matched: isolate S1; write x=1 to S1\n" +
     "when S1 lost its quorum\n+20 ms: expect c1 was never refused by S1";
   write("learner.raft", older);
-  assert.match(render().stderr, /older releases.*former leaders: stay silent/);
-  write("learner.raft", `version: 2\n${older}`);
-  assert.equal(render().status, 1);
+  const { status, stderr } = render();
+  assert.match(stderr, /line 6: .* add "version: 2" and "former leaders: stay silent" to the header/);
+  assert.equal(status, 1);
+  write("learner.raft", `version: 2\nformer leaders: stay silent\n${older}`);
+  assert.equal(render().status, 0);
 });
 
 test("an error message names the file or the option", () => {

@@ -47,10 +47,10 @@ test("the Rust grader reads a puzzle that this browser has packed @firefox", asy
 
   await host.getByLabel(t("class.list")).fill(`#puzzle=${repacked}&${table.puzzle.proof}${table.handIn.suffix}`);
 
-  // The row shows the puzzle's title, the result, the number of moves and the student's name.
+  // The row shows the student's name, the result, the number of moves and the puzzle's title.
   const moves = 1;
   await expect(host.getByRole("row", { name: "Let S2 lead" })).toContainText(
-    inOrder(`${t("class.unconfirmed")}${moves}`, table.handIn.name),
+    inOrder(table.handIn.name, `${t("class.unconfirmed")}${moves}`),
   );
 });
 
