@@ -47,6 +47,63 @@ test("Back from an example returns to a new cluster, not to the one before it", 
   await expectShown(playground, ownCluster);
 });
 
+test("Back and undo both revert a change of cluster, and Forward and redo bring it back", async ({ page }) => {
+  const playground = await Playground.openWithLeader(page);
+  await playground.shape(2).click();
+  const five = await readShownState(playground);
+  await playground.chooseServers(3);
+  await page.keyboard.press("Escape");
+  await playground.shape(1).click();
+  await playground.call("pause");
+  const three = await readShownState(playground);
+
+  await page.goBack();
+  await expectShown(playground, five, "Back");
+  await expect(page).not.toHaveURL(/nodes/);
+  await expect(playground.host.locator(".undo")).toHaveAccessibleName(t("controls.undo", t("undo.crash", 2)));
+  await page.goForward();
+  await expectShown(playground, three, "Forward");
+  await expect(page).toHaveURL(/nodes=3/);
+
+  await page.keyboard.press("ControlOrMeta+z");
+  await page.keyboard.press("ControlOrMeta+z");
+  await expectShown(playground, five, "undo");
+  await expect(page).not.toHaveURL(/nodes/);
+  await page.keyboard.press("ControlOrMeta+Shift+z");
+  await page.keyboard.press("Control+y");
+  await expectShown(playground, three, "the keys for redo");
+  await playground.host.locator(".undo").click();
+  await playground.fromMore(t("controls.redo", t("undo.crash", 1)));
+  await expectShown(playground, three, "the menu's item for redo");
+});
+
+test("the full page stops after an hour, survives a reload there, and offers a new cluster", async ({ page }) => {
+  const playground = await Playground.openPaused(page, "index.html?seed=7&nodes=1");
+  await playground.host.evaluate((element) => {
+    for (let seeks = 0; seeks < 15; seeks++) element.seek(3_660_000_000);
+  });
+  const alert = playground.host.getByRole("alert");
+  await expect(alert).toContainText(t("problems.at_link_end"));
+  await playground.shape(1).click();
+  await expect(playground.label(1)).toContainText(t("ring.crashed"));
+  const atEnd = await readShownState(playground);
+  expect(atEnd.nowUs).toBe(3_600_000_000);
+
+  await page.reload();
+  await playground.ready();
+  await expectShown(playground, atEnd);
+  await alert.getByRole("button", { name: t("controls.new_cluster") }).click();
+  await expect(alert).toBeHidden();
+});
+
+test("a bad link's error goes when another link is opened", async ({ page }) => {
+  const playground = await Playground.open(page, "index.html#v1.AAAA");
+  await expect(playground.host.getByRole("alert")).toBeVisible();
+  await page.evaluate(() => (location.hash = "example=split-vote"));
+  await expect.poll(async () => (await playground.snapshot()).example?.id).toBe("split-vote");
+  await expect(playground.host.getByRole("alert")).toBeHidden();
+});
+
 test("Back and the table’s button return from a row to the failure table", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html?seed=7&zones=3+2");
   const table = playground.host.locator(".failures");

@@ -154,9 +154,11 @@ pub enum Action {
         /// The number of entries between snapshots; 0 disables automatic snapshots.
         entries: u64,
     },
-    /// Undoes the last change, even the start of a new cluster, and rewinds to the moment it was made. The undone
-    /// history is kept as a branch.
+    /// Undoes the user's last change, even the start of a new cluster, and rewinds to the moment it was made. The
+    /// undone history is kept as a branch.
     Undo,
+    /// Reverts the last undo.
+    Redo,
     /// Runs any other simulator command.
     Do(Command),
     /// Runs several commands as one change: either all of them run or none does.
@@ -384,6 +386,7 @@ impl Action {
             | Action::DoAll(_) => Scope::Cluster,
 
             Action::Undo
+            | Action::Redo
             | Action::ToggleRandomFaults
             | Action::CycleBranches
             | Action::SwitchBranch(_)

@@ -82,6 +82,10 @@ pub struct Scene {
     pub details: Option<Rc<Details>>,
     /// What [`Action::Undo`](super::Action::Undo) would revert, as in "crash of S3".
     pub undo: Option<Text>,
+    /// What [`Action::Redo`](super::Action::Redo) would bring back.
+    pub redo: Option<Text>,
+    /// Whether the cluster has stopped because a link could not hold any more of its history.
+    pub is_at_link_end: bool,
     pub first_steps: Prompt,
     /// What the reader's last step has led to.
     pub told: Option<Told>,

@@ -92,10 +92,13 @@ crate::texts! {
     write_to_old_leader(server) = "{server:name} still thinks it is the leader. A second client sends it this write.",
         "{server:name} 仍以为自己是 Leader：由另一个客户端向它写入。";
     undo(what: crate::Text) = "Undo: {what}", "撤销：{what}";
+    redo(what: crate::Text) = "Redo: {what}", "重做：{what}";
+    redo_hint = "Bring back what you have undone", "恢复刚才撤销的操作";
     nothing_to_undo = "Nothing to undo", "没有可撤销的操作";
     // For screen readers.
     done(what: crate::Text) = "Done: {what}", "已执行：{what}";
     undone(what: crate::Text) = "Undone: {what}", "已撤销：{what}";
+    redone(what: crate::Text) = "Redone: {what}", "已重做：{what}";
     results(count) = "{count} {count|result|results}", "{count} 个结果";
     one_side = "Or pick the servers on one side", "或者选出同一侧的节点";
     split_off = "Split them off", "与其余节点断开";

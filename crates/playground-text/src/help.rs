@@ -47,7 +47,8 @@ crate::texts! {
     read = "read", "读取";
     partition = "partition the network", "打开网络分区菜单";
     heal = "heal all links", "恢复所有链路";
-    undo = "undo the last change to the cluster", "撤销对集群的上一个操作";
+    undo = "undo your last change to the cluster", "撤销你对集群的上一个操作";
+    redo = "redo what you have undone", "重做已撤销的操作";
     close = "close the open panel or menu", "关闭当前面板";
     lecture = "lecture mode: full screen, large text", "讲课模式：全屏、大字";
     next_event_by_remote = "next caption, moment or event (presentation remote)", "下一步：解说、时刻或事件（翻页笔）";

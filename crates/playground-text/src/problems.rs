@@ -85,6 +85,9 @@ crate::texts! {
     bad_link(why: crate::Text) = "This link cannot be opened: {why}.", "这个链接打不开：{why}。";
     other_version = "This link was mistyped or made with a different version of the playground, so its author may have seen something different.",
         "这个链接由另一版本的演练场生成，或者输入有误：看到的内容可能与作者当时所见不同。";
+    at_link_end = "The cluster has stopped, because a link cannot hold a longer history. You can still rewind and share it.",
+        "历史已达到链接能保存的上限，集群就此停下。你仍然可以倒回或分享。";
+    beyond_step_limit = "This link has more than two million events, so it opens after the first two million.", "这个链接的事件超过了两百万个，这里停在第两百万个事件处。";
     beyond_one_hour = "This link points past the one-hour limit, so it opens at the one-hour mark.", "这个链接指向一小时之后，这里停在一小时处。";
     link_cut_off = "it appears to be truncated", "似乎没有复制完整";
     link_damaged = "it is damaged or truncated", "链接已损坏，或没有复制完整";

@@ -7,8 +7,8 @@ crate::texts! {
 
     // The list of branches.
 
-    branches_hint = "Changing something in the past starts a new branch. The 20 most recent branches are kept.",
-        "回到过去做一个操作，就会产生新的分支。最多保留最近的 20 个。";
+    branches_hint = "Changing something in the past starts a new branch. Every branch with an action of yours is kept.",
+        "回到过去做一个操作，就会产生新的分支。含有你的操作的分支都会保留。";
     no_branches = "There is only one branch so far. Go back in time and change something to start a new one; this branch will be kept.",
         "目前只有一个分支。回到过去做一个操作，就会产生新的分支，这一个也会保留。";
     branch(number) = "Branch {number}", "分支 {number}";

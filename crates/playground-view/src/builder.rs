@@ -150,6 +150,8 @@ impl SceneBuilder {
             can_go_back: view.can_go_back,
             marked: view.marked,
             undo: view.undo.clone(),
+            redo: view.redo.clone(),
+            is_at_link_end: view.is_at_link_end,
             first_steps: view.first_steps.clone(),
             told: view.told.clone(),
             random_faults: view.random_faults,

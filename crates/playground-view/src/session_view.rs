@@ -33,6 +33,8 @@ pub struct SessionView {
     pub marked: Option<u64>,
     /// What Undo would revert, as in "crash of S3".
     pub undo: Option<Text>,
+    pub redo: Option<Text>,
+    pub is_at_link_end: bool,
     pub first_steps: Prompt,
     pub told: Option<Told>,
     pub random_faults: Option<FaultCounts>,

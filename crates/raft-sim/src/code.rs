@@ -25,6 +25,7 @@ mod deflate;
 mod engine;
 mod error;
 mod moments;
+mod size;
 mod tag_macros;
 mod tags;
 mod text_context;
@@ -36,6 +37,7 @@ use moments::MomentFormat;
 
 pub use engine::{Conversion, ENGINE};
 pub use error::{CodeError, CodeProblem, CodeSection};
+pub use size::CodeSize;
 
 /// The first byte of a code whose content is deflated.
 const DEFLATED: u8 = 1;

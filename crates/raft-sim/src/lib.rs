@@ -57,7 +57,7 @@ mod world;
 pub use client::{Call, Client, Operation, Reply, Request, RetryReason};
 pub use clock::Clock;
 pub use code::{
-    Code, CodeError, CodeProblem, CodeSection, Conversion, ENGINE, example_name, example_text, pack, unpack,
+    Code, CodeError, CodeProblem, CodeSection, CodeSize, Conversion, ENGINE, example_name, example_text, pack, unpack,
 };
 pub use command::{Command, Links};
 pub use config::initial_disk::{InitialDisk, InitialDiskError, InitialDiskProblem, InitialPut};

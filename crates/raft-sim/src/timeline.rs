@@ -214,6 +214,14 @@ impl Timeline {
         self.extend_end();
     }
 
+    /// Moves the cursor to the start and frees the checkpoints, which take most of a timeline's memory. Later seeks
+    /// replay the history and restore them.
+    pub fn free_checkpoints(&mut self) {
+        self.checkpoints.truncate(1);
+        self.player = self.checkpoints[0].clone();
+        self.journal.events = Vec::new();
+    }
+
     /// Executes the next step. Returns whether there was one.
     pub fn step_forward(&mut self) -> bool {
         let executed = self.execute_next_step();
@@ -322,7 +330,7 @@ impl Timeline {
 /// Methods that change the history.
 impl Timeline {
     /// Carries out a command at the cursor. If the cursor is in the past, this starts a new branch. The old one is kept
-    /// if it has a later command, or if it lasted long enough; at most [`Timeline::BRANCHES_MAX`] are kept.
+    /// if it has a later command, or if it lasted long enough.
     pub fn record(&mut self, command: Command) {
         self.round_time();
         let moment = self.player.world.moment();
@@ -357,7 +365,7 @@ impl Timeline {
     }
 
     /// Makes the cursor the end of the history, dropping the commands, checkpoints and journal entries after it.
-    fn forget_future(&mut self) {
+    pub fn forget_future(&mut self) {
         let moment = self.player.world.moment();
         self.recording.commands.truncate(self.player.commands_done);
         self.checkpoints

@@ -78,8 +78,12 @@ impl App {
         }
         // The editor reopens its draft after every change, which must not add to the browser's history.
         let opens_outside_editor = sets_cluster_aside && !self.panels.is_editing;
-        if opens_outside_editor || matches!(action, Action::CloseExample | Action::Reset { .. }) {
+        let starts_cluster = action.replaces_cluster() && action.changes_cluster();
+        if opens_outside_editor || starts_cluster || matches!(action, Action::CloseExample | Action::ResumeFirstSteps) {
             self.announce_leaving(script);
+        }
+        if starts_cluster {
+            self.alerts.clear_problems();
         }
         if action.replaces_cluster() {
             self.abandon_opening(script);

@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
-use playground_text::{Text, problems};
+use playground_text::{Text, controls, practice, problems};
 use yew::prelude::*;
 
 use super::App;
+use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::{Intent, dom};
 
 /// The messages that the page shows below its header.
@@ -57,11 +58,22 @@ impl App {
                 } else if self.examples.has_failed_to_open() {
                     { self.alert(&problems::examples_not_loaded(), &problems::try_again(), load_again) }
                 }
+                if self.scene().is_at_link_end { { self.link_end_alert() } }
                 if !self.alerts.problems.is_empty() {
                     <div class="problem" role="alert">{ for self.alerts.problems.iter().map(paragraph) }</div>
                 }
             </>
         }
+    }
+
+    fn link_end_alert(&self) -> Html {
+        let open = self.scene().example.as_ref();
+        let (remedy, intent) = if open.is_some_and(|open| open.example.puzzle().is_some()) {
+            (practice::start_again(), LessonIntent::RestartPuzzle.into())
+        } else {
+            (controls::new_cluster(), Intent::NewCluster)
+        };
+        self.alert(&problems::at_link_end(), &remedy, self.ui.click(intent))
     }
 
     /// A problem, with a button that fixes it.
@@ -70,7 +82,7 @@ impl App {
         html! {
             <div class="problem" role="alert">
                 <p>{ problem.text(lang) }</p>
-                <button {onclick}>{ remedy.text(lang) }</button>
+                <button class="remedy" {onclick}>{ remedy.text(lang) }</button>
             </div>
         }
     }

@@ -250,18 +250,15 @@ impl App {
         self.update_examples(ctx, msg);
     }
 
-    /// Opens an encoded recording. If it describes the cluster that the user had before opening an example, the
-    /// session returns to that cluster, with its branches and undo history. Otherwise the recording is replayed, and
-    /// the current cluster is kept for Undo.
+    /// Opens an encoded recording. If it describes a cluster that the user has left, the session returns to that
+    /// cluster, with its branches and undo history. Otherwise the recording is replayed.
     pub(super) fn open_recording(&mut self, ctx: &Context<App>, code: &str) {
         self.abandon_opening(&ctx.props().script);
         self.reset_playback();
         let mut problem = None;
-        let has_returned = self.session.get_mut().return_home_to(code);
+        let has_returned = self.session.get_mut().return_to(code);
         if !has_returned {
-            let before = self.session.get_mut().set_aside();
             problem = self.open(code, Some(ctx.link())).problem;
-            self.session.get_mut().keep_for_undo(before);
         }
         self.report_problems(ctx, problem.into_iter().collect());
         if matches!(self.panels.tab, Tab::Example | Tab::Start) {

@@ -33,7 +33,6 @@ impl App {
         match intent {
             Intent::Act(action) => return self.on_action(ctx, action),
             Intent::NewCluster => {
-                self.alerts.clear_problems();
                 self.on_action(ctx, Action::Reset { seed: random_seed() });
             }
             Intent::ToggleLanguage => {

@@ -96,9 +96,17 @@ pub(super) fn key_of(event: &KeyboardEvent) -> Option<String> {
         return None;
     }
 
-    let is_undo = (ctrl || meta) && !alt && !event.shift_key() && matches!(&*key, "z" | "Z");
-    if is_undo {
-        return Some("ctrl+z".to_owned());
+    // Cmd works in place of Ctrl, except that Cmd+Y opens the browser's history.
+    let shortcut = match (&*key, event.shift_key()) {
+        ("z" | "Z", false) if ctrl || meta => Some("ctrl+z"),
+        ("z" | "Z", true) if ctrl || meta => Some("ctrl+shift+z"),
+        ("y" | "Y", false) if ctrl => Some("ctrl+y"),
+        _ => None,
+    };
+    if let Some(shortcut) = shortcut
+        && !alt
+    {
+        return Some(shortcut.to_owned());
     }
 
     // Other keys with a modifier belong to the browser. Brackets are an exception, because some keyboard layouts need

@@ -5,7 +5,7 @@
 //!
 //! An embedded playground is a *guest* in its host page, and leaves some keys to it. In a slide deck, for example, Page
 //! Down steps through a figure and then goes to the next slide. After a click, a figure keeps only a presenter's two
-//! keys, Escape and undo. Any other key goes to the host page, and takes the focus with it.
+//! keys, Escape, undo and redo. Any other key goes to the host page, and takes the focus with it.
 
 use playground_session::model::{Scene, Selection, TimePanel};
 use playground_session::session::Action;
@@ -18,7 +18,7 @@ use crate::app::key_commands::{Focus, KeyCommand, command_for, focus_of, key_of,
 use crate::app::{App, queue};
 use crate::guide::panel_focus;
 use crate::logs;
-use crate::menus::controls::{Control, Effect};
+use crate::menus::controls::{Control, Effect, REDO, UNDO};
 use crate::menus::menu;
 use crate::ring::links;
 use crate::ui::{Intent, dom, popover};
@@ -122,7 +122,8 @@ fn is_kept_after_click(key: &str, shortcut: Option<&str>, target: &Element, scop
     let has_use = match shortcut {
         Some(key @ ("PageUp" | "PageDown")) => paging_action(key, scope).is_some(),
         Some("Escape") => has_use_for_escape(target, scope),
-        shortcut => shortcut == Some("ctrl+z"),
+        Some(shortcut) => UNDO.keys.contains(&shortcut) || REDO.keys.contains(&shortcut),
+        None => false,
     };
     let is_tab_or_modifier = matches!(key, "Tab" | "Shift" | "Control" | "Alt" | "AltGraph" | "Meta");
     let is_in_control = dom::is_inside(target, TAKES_ALL_KEYS) || is_on_slider_or_menu(target);

@@ -54,6 +54,7 @@ impl Startup {
 /// without parameters play the opening, or show only its result if the user prefers reduced motion.
 fn first_session(options: &Options, reduced_motion: bool) -> Session {
     let mut session = Session::with_config(options.config.clone(), options.seed);
+    session.set_full_page(options.full_page);
     if options.is_plain_address || options.plays_opening {
         session.start_opening();
         if reduced_motion {

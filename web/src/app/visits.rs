@@ -159,9 +159,6 @@ impl App {
             _ => false,
         };
 
-        // Take the user's own cluster out of the session while the target is opened, and put it back below.
-        let own_cluster = visit.home.and_then(|home| self.session.get_mut().find_home(&home));
-
         let navigation = match visit.target {
             Some(LinkTarget::Recording(code)) => {
                 self.open_recording(ctx, &code);
@@ -180,8 +177,8 @@ impl App {
             _ => None,
         };
 
-        if let Some(own_cluster) = own_cluster {
-            self.session.get_mut().keep_home(own_cluster);
+        if let Some(home) = visit.home {
+            self.session.get_mut().restore_home(home);
         }
         if visit.shows_first_steps {
             self.panels.tab = Tab::Start;

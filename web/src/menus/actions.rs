@@ -14,7 +14,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::menus::controls::{ALL, Button, Control, Effect, FOLLOW_WRITE, NEXT_MESSAGE, READ, RowState, UNDO};
+use crate::menus::controls::{ALL, Button, Control, Effect, FOLLOW_WRITE, NEXT_MESSAGE, READ, REDO, RowState, UNDO};
 use crate::ui::{Intent, Part, Ui, dom, popover};
 
 const UNDO_ICON: &str = "M6.2 3L2.8 6.4L6.2 9.8V7.4H10A2.6 2.6 0 0 1 10 12.6H6V14H10A4 4 0 0 0 10 6H6.2Z";
@@ -136,6 +136,9 @@ pub(crate) fn more_menu(state: &RowState) -> Html {
 
     html! {
         <ul>
+            if let Some(change) = state.redo.clone() {
+                { item(None, &words::redo(change), &words::redo_hint(), REDO.on_click(ui), ui) }
+            }
             // The style sheets show this item only if they hide the row's Read button.
             { item(Some("to-read"), &state.read_name(), &read_hint, on_read, ui) }
             { item(None, &words::follow_write(), &words::follow_write_hint(), FOLLOW_WRITE.on_click(ui), ui) }

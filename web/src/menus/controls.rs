@@ -35,6 +35,7 @@ pub(crate) struct RowState {
     pub(crate) is_cut: bool,
     /// What [`Action::Undo`] would undo.
     pub(crate) undo: Option<Text>,
+    pub(crate) redo: Option<Text>,
     /// The state of the open puzzle or exercise, including the buttons that it forbids.
     pub(crate) practice: Option<Rc<Practice>>,
     /// Whether the user is about to draw a partition line.
@@ -192,8 +193,8 @@ pub(crate) const HEAL: Control = with_button(
     },
 );
 const CLOSE: Control = control(&["escape"], help::close, Effect::Close);
-/// Cmd works in place of Ctrl.
 pub(crate) const UNDO: Control = control(&["ctrl+z"], help::undo, Effect::Act(|| Action::Undo));
+pub(crate) const REDO: Control = control(&["ctrl+y", "ctrl+shift+z"], help::redo, Effect::Act(|| Action::Redo));
 pub(crate) const LECTURE: Control = control(&["f"], help::lecture, Effect::Send(|| Intent::ToggleLecture));
 /// The keys of a presenter's remote.
 const REMOTE_FORWARD: Control = repeating(
@@ -232,6 +233,7 @@ pub(crate) static ALL: &[Control] = &[
     PARTITION,
     HEAL,
     UNDO,
+    REDO,
     CLOSE,
     LECTURE,
     REMOTE_FORWARD,
@@ -251,6 +253,7 @@ impl RowState {
             roles: scene.servers.iter().map(|server| (server.id, server.role)).collect(),
             is_cut: scene.links.iter().any(LinkView::is_cut),
             undo: scene.undo.clone(),
+            redo: scene.redo.clone(),
             practice: scene.practice.clone(),
             draws_line,
             shows_countdowns,

@@ -102,6 +102,8 @@ fn key_labels(control: &Control, locale: Locale) -> String {
         "enter" => "Enter".into(),
         "escape" => "Esc".into(),
         "ctrl+z" => ["Ctrl+Z", "⌘Z"].join(locale.lang.comma()),
+        "ctrl+shift+z" => "⇧⌘Z".into(),
+        "ctrl+y" => "Ctrl+Y".into(),
         "pagedown" => "Page ↓".into(),
         "pageup" => "Page ↑".into(),
         key => key.to_ascii_uppercase(),

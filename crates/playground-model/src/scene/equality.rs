@@ -39,6 +39,8 @@ impl PartialEq for Scene {
             menu,
             details,
             undo,
+            redo,
+            is_at_link_end,
             first_steps,
             told,
             random_faults,
@@ -69,6 +71,8 @@ impl PartialEq for Scene {
             && is_same_rc(menu, &other.menu)
             && *details == other.details
             && *undo == other.undo
+            && *redo == other.redo
+            && *is_at_link_end == other.is_at_link_end
             && *first_steps == other.first_steps
             && *told == other.told
             && *random_faults == other.random_faults

@@ -75,9 +75,7 @@ impl Class {
             None => return false,
             Some(Navigation::Act(action)) => self.session.update(action),
             Some(Navigation::Open(LinkTarget::Recording(code))) => {
-                let before = self.session.set_aside();
                 self.session.open_code(&code).unwrap();
-                self.session.keep_for_undo(before);
             }
             Some(Navigation::Open(target)) => {
                 let (id, stop_number) = target.example().unwrap();

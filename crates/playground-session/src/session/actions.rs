@@ -10,7 +10,7 @@
 //! * A *puzzle* is an example that limits the user's commands. An *attempt* is the user's try at solving it.
 //! * The *questions* ask the user to predict the result of a command.
 //! * The *first steps* are the lesson for a new visitor.
-//! * *Home* is the user's own cluster, which is saved while an example is open.
+//! * *Home* is the user's own cluster, which is set aside while an example is open.
 
 use playground_model::exercise::ExerciseInput;
 use playground_model::{Action, Selection};
@@ -21,7 +21,7 @@ use raft_sim::{Command, Zones};
 use super::example::ActiveExample;
 use super::random_faults::RandomFaults;
 use super::requests::Requests;
-use super::workbench::{Undone, Workbench};
+use super::workbench::Workbench;
 use super::{Feedback, Session, config, faults, first_steps};
 
 impl Session {
@@ -34,6 +34,7 @@ impl Session {
         let cursor_before = self.timeline().moment();
         self.dispatch(action);
         self.follow_history();
+        self.stop_at_link_end();
         let cursor = self.timeline().moment();
         if cursor != cursor_before {
             self.place.note_move(cursor);
@@ -195,6 +196,7 @@ impl Session {
 
             // The history, and the panels about it
             Action::Undo => self.undo(),
+            Action::Redo => self.redo(),
             // The branch that is left goes to the end of the list, so always taking the first visits them all.
             Action::CycleBranches => self.bench.switch_to_branch(0),
             Action::SwitchBranch(index) => self.bench.switch_to_branch(index),
@@ -321,16 +323,6 @@ impl Session {
         }
     }
 
-    fn undo(&mut self) {
-        let undone = self.bench.undo();
-        if undone == Some(Undone::NewCluster) {
-            // If the undo has brought back the user's own cluster, drop the saved copy. Otherwise closing the example
-            // would restore that copy and discard what the user does from here on.
-            self.home
-                .take_if(|home| home.has_recording(self.bench.timeline().recording()));
-        }
-    }
-
     /// Records a client's write, if that is possible, after letting the selection move on to the latest write.
     fn write(&mut self, write: Command) {
         if faults::is_possible(self.world(), &write) {
@@ -339,21 +331,22 @@ impl Session {
         }
     }
 
-    /// Records the commands as one change, unless the open puzzle forbids any of them.
+    /// Records the commands as one change, unless they lack room or the open puzzle forbids any of them.
     fn try_record_all(&mut self, commands: Vec<Command>) {
-        if self.check_puzzle_move(&commands) {
+        if self.check_room_for(&commands) && self.check_puzzle_move(&commands) {
             for command in commands {
                 self.try_record(command);
             }
         }
     }
 
-    /// Records a command at the cursor, unless it is impossible or the open puzzle forbids it.
+    /// Records a command at the cursor, unless it is impossible, lacks room, or the open puzzle forbids it.
     fn try_record(&mut self, command: Command) {
         if !faults::is_possible(self.world(), &command) {
             return;
         }
-        let is_allowed = self.check_puzzle_move(std::slice::from_ref(&command));
+        let commands = std::slice::from_ref(&command);
+        let is_allowed = self.check_room_for(commands) && self.check_puzzle_move(commands);
         if !is_allowed {
             return;
         }

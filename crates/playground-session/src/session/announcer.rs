@@ -124,6 +124,7 @@ pub(crate) enum LastAction {
     Commands,
     /// The user undid the change with this name.
     Undone(Text),
+    Redone(Text),
 }
 
 impl LastAction {
@@ -155,6 +156,7 @@ impl LastAction {
             },
             LastAction::Commands => last_change.map(controls::done),
             LastAction::Undone(change) => Some(controls::undone(change)),
+            LastAction::Redone(change) => Some(controls::redone(change)),
         }
     }
 }

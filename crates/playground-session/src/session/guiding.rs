@@ -153,8 +153,7 @@ impl Session {
             return Prompt::Rewound;
         }
         // An action can be undone, and an action in the past also starts another branch of the history.
-        let has_acted =
-            self.bench.last_change_name().is_some() || !timeline.branches().is_empty() || self.episode().is_some();
+        let has_acted = self.undo_name().is_some() || !timeline.branches().is_empty() || self.episode().is_some();
         self.bench.first_steps.prompt(has_acted, timeline)
     }
 

@@ -1,80 +1,85 @@
-//! The user's own cluster, set aside while an example or a row of the failure table is open.
+//! The *home* is the user's own cluster, set aside while an example or a row of the failure table is open.
 
 use playground_model::Selection;
-use raft_sim::{Code, Recording, Timeline};
+use raft_sim::Code;
 
-use super::first_steps::FirstSteps;
-use super::opening;
-use super::sharing::code_of;
-use super::undo::UndoStack;
-use super::workbench::Workbench;
+use super::example::ExampleState;
+use super::{Action, SavedHome, Session};
 
-/// Everything needed to return: the history with its branches, and what the user has done in it.
-#[derive(Debug)]
-pub struct Home {
-    timeline: Timeline,
-    undo_stack: UndoStack,
-    first_steps: FirstSteps,
-    shows_failures: bool,
-}
-
-/// What a reload keeps of a [`Home`].
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SavedHome {
-    /// The encoded history.
-    pub code: String,
-    pub shows_failures: bool,
-    /// In the format of `Session::save_instruction`.
-    pub first_steps: String,
-}
-
-impl Home {
-    /// Saves the cluster on the workbench. Returns `None` if the cluster is unused, as when a link opens an example.
-    pub(super) fn of(bench: &Workbench) -> Option<Home> {
-        let shows_failures = bench.selected.current() == Selection::Failures;
-        let is_used =
-            bench.timeline().end().step > 0 || shows_failures || opening::is_untouched(bench.timeline().recording());
-        is_used.then(|| Home::rebuilt(bench, shows_failures))
+impl Session {
+    /// What a reload needs in order to return home.
+    pub fn saved_home(&self) -> Option<SavedHome> {
+        self.bench.clusters.home().map(|(_, home)| home.clone())
     }
 
-    /// Saves the cluster on the workbench, even if it is unused. The caller supplies `shows_failures`, because a
-    /// cluster rebuilt from a link's code does not know whether the failure table was open.
-    pub(super) fn rebuilt(bench: &Workbench, shows_failures: bool) -> Home {
-        Home {
-            timeline: bench.timeline().clone(),
-            undo_stack: bench.undo_stack.clone(),
-            first_steps: bench.first_steps.clone(),
-            shows_failures,
+    /// Recovers the home from [`Session::saved_home`], after a reload or the browser's Back or Forward. An invalid code
+    /// is ignored.
+    pub fn restore_home(&mut self, saved: SavedHome) {
+        let Ok(Code { recording, moment, .. }) = Code::decode(&saved.code) else {
+            return;
+        };
+        // Prefer a cluster in memory, because a code has neither branches nor an undo history.
+        let is_on_screen = self.example.open().is_none() && *self.timeline().recording() == recording;
+        if let Some(index) = self.bench.clusters.find(&recording, moment) {
+            self.bench.clusters.set_home(index, saved);
+        } else if !is_on_screen && let Ok((mut session, _)) = Session::with_code(&saved.code) {
+            session.restore_instruction(&saved.first_steps, Default::default());
+            session.bench.undo_stack.inherit();
+            self.bench.clusters.push(session.bench.into_cluster());
+            self.make_previous_cluster_home(Some(saved));
+        }
+        self.bench.scenes.invalidate_all();
+    }
+
+    /// Returns to the cluster that a code describes, if it is still in memory, and says whether it is. Opening the code
+    /// instead would lose the cluster's branches and its undo history.
+    pub fn return_to(&mut self, code: &str) -> bool {
+        let code = Code::decode(code).ok();
+        let Some(index) = code.and_then(|code| self.bench.clusters.find(&code.recording, code.moment)) else {
+            return false;
+        };
+        self.return_to_cluster(index);
+        self.bench.clusters.forget_home();
+        self.update(Action::Pause);
+        true
+    }
+
+    /// Describes the cluster on screen if it is to become the home, which it does unless it is an example's or unused.
+    /// A user who goes from example to example keeps the home from before the first one.
+    pub(super) fn next_home(&self) -> Option<SavedHome> {
+        let is_away = self.bench.clusters.home().is_some() || self.example.open().is_some();
+        (!is_away && self.bench.is_used()).then(|| SavedHome {
+            code: self.code(),
+            shows_failures: self.bench.selected.current() == Selection::Failures,
+            first_steps: self.bench.first_steps.write(),
+        })
+    }
+
+    /// Call this with the result of [`Session::next_home`], once that cluster has been replaced.
+    pub(super) fn make_previous_cluster_home(&mut self, home: Option<SavedHome>) {
+        if let Some((index, home)) = self.bench.clusters.previous().zip(home) {
+            self.bench.clusters.set_home(index, home);
         }
     }
 
-    /// Puts the cluster back on the workbench, paused.
-    pub(super) fn restore(self, bench: &mut Workbench) {
-        bench.playhead.pause();
-        bench.undo_stack = self.undo_stack;
-        bench.first_steps = self.first_steps;
-        bench.return_to_cluster(self.timeline);
-        if self.shows_failures {
-            bench.select(Selection::Failures);
+    /// Closes the example or the outage, and shows the user's own cluster again. If there is none, the example's
+    /// cluster stays. Redo leads to whatever the user has done in the example.
+    pub(super) fn return_home(&mut self) {
+        let Some((index, home)) = self.bench.clusters.home() else {
+            return self.example.close(self.bench.timeline());
+        };
+        let shows_failures = home.shows_failures;
+        self.return_to_cluster(index);
+        self.bench.clusters.forget_later();
+        if shows_failures {
+            self.bench.select(Selection::Failures);
         }
     }
 
-    pub(super) fn save(&self) -> SavedHome {
-        SavedHome {
-            code: code_of(&self.timeline),
-            shows_failures: self.shows_failures,
-            first_steps: self.first_steps.write(),
-        }
-    }
-
-    pub(super) fn has_recording(&self, recording: &Recording) -> bool {
-        self.timeline.recording() == recording
-    }
-
-    /// Whether a code has this cluster's recording and moment.
-    pub(super) fn has_code(&self, code: &str) -> bool {
-        Code::decode(code)
-            .is_ok_and(|code| self.has_recording(&code.recording) && self.timeline.moment() == code.moment)
+    fn return_to_cluster(&mut self, index: usize) {
+        self.example = ExampleState::None;
+        self.bench.playhead.pause();
+        self.bench.go_to_cluster(index);
     }
 }
 
@@ -86,7 +91,6 @@ mod tests {
     use playground_view::library;
 
     use super::*;
-    use crate::session::{Action, Session};
 
     /// A cluster with two branches, and the cursor in the past.
     fn session_with_branches() -> Session {
@@ -114,8 +118,8 @@ mod tests {
 
         open_example(&mut session, "roles");
         open_example(&mut session, "next-in-line");
-        assert!(!session.return_home_to(&session.code()));
-        assert!(session.return_home_to(&code));
+        assert!(!session.return_to(&session.code()));
+        assert!(session.return_to(&code));
         let after = session.scene();
         assert_eq!(session.code(), code);
         assert!(after.example.is_none());
@@ -135,8 +139,7 @@ mod tests {
         let saved = session.saved_home().unwrap();
         let mut reloaded = Session::new(1);
         open_example(&mut reloaded, "roles");
-        let home = reloaded.find_home(&saved).unwrap();
-        reloaded.keep_home(home);
+        reloaded.restore_home(saved);
         reloaded.update(Action::CloseExample);
         assert_eq!(reloaded.code(), code);
         assert_eq!(reloaded.scene().first_steps, prompt);

@@ -4,22 +4,12 @@
 //! this version of the simulator, and the later ones replay its recording.
 
 use playground_text::{Text, controls, problems};
-use raft_core::Instant;
 use raft_sim::{Code, CodeError, Conversion, Moment};
 
 use super::Session;
+use super::link_end::LINK_END;
 use super::playhead::Playhead;
 use super::workbench::Workbench;
-
-/// The latest moment that a link can open, in cluster time. Replaying an hour takes seconds.
-const MOMENT_US_MAX: u64 = 3_600_000_000;
-/// Steps are limited too, because an hour of a very busy cluster could take a day to replay.
-const STEPS_MAX: u64 = 2_000_000;
-/// Both limits. A puzzle's solution is checked as far as its link can be opened.
-pub(super) const LINK_END: Moment = Moment {
-    step: STEPS_MAX,
-    at: Instant(MOMENT_US_MAX),
-};
 
 /// Whether a replay shows what the link's author saw.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,8 +17,10 @@ pub enum Replay {
     Exact,
     /// The link was made with another version of the program.
     Differs,
-    /// The link goes beyond one hour or beyond the step limit, and the replay stopped there.
-    CutShort,
+    /// The link goes beyond one hour, and the replay stopped there.
+    TooLate,
+    /// The link goes beyond the step limit, and the replay stopped there.
+    TooManySteps,
 }
 
 impl Replay {
@@ -37,7 +29,8 @@ impl Replay {
         match self {
             Replay::Exact => None,
             Replay::Differs => Some(problems::other_version()),
-            Replay::CutShort => Some(problems::beyond_one_hour()),
+            Replay::TooLate => Some(problems::beyond_one_hour()),
+            Replay::TooManySteps => Some(problems::beyond_step_limit()),
         }
     }
 }
@@ -87,34 +80,30 @@ impl LinkReplay {
 
 /// Plays at most [`LinkReplay::STEPS`] steps toward the code's moment. Returns `None` if it must be called again.
 fn replay_piece(code: &Code, playhead: &mut Playhead) -> Option<Replay> {
-    let is_too_late = code.moment.at.0 > MOMENT_US_MAX;
+    let is_too_late = code.moment.at > LINK_END.at;
     let target = if is_too_late {
         // Stop at the time limit, whichever step that is.
         Moment {
             step: u64::MAX,
-            at: Instant(MOMENT_US_MAX),
+            ..LINK_END
         }
     } else {
         code.moment
     };
-    while playhead.world().steps() < target.step.min(STEPS_MAX) && playhead.has_step_until(target.at) {
+    while playhead.world().steps() < target.step.min(LINK_END.step) && playhead.has_step_until(target.at) {
         playhead.step();
         if playhead.world().steps().is_multiple_of(LinkReplay::STEPS) {
             return None;
         }
     }
 
-    // The loop has ended at the step limit or at the target. Only the link's own moment counts as arriving.
-    let has_arrived = if playhead.world().steps() == STEPS_MAX {
-        let has_arrived = playhead.timeline().moment() == code.moment;
+    if playhead.world().steps() == LINK_END.step && target.step > LINK_END.step {
         playhead.finish_jump();
-        has_arrived
-    } else {
-        playhead.skip_to(target);
-        !is_too_late
-    };
-    let replay = if !has_arrived {
-        Replay::CutShort
+        return Some(Replay::TooManySteps);
+    }
+    playhead.skip_to(target);
+    let replay = if is_too_late {
+        Replay::TooLate
     } else if code.matches(playhead.world().trace_hash()) {
         Replay::Exact
     } else {
@@ -186,8 +175,8 @@ mod tests {
 
         let mut other = Session::new(1);
         let cut_short = other.open_code(&code.encode());
-        assert_eq!(cut_short, Ok(Replay::CutShort));
+        assert_eq!(cut_short, Ok(Replay::TooLate));
         assert_eq!(cut_short.unwrap().problem(), Some(problems::beyond_one_hour()));
-        assert_eq!(other.now_us(), MOMENT_US_MAX);
+        assert_eq!(other.now_us(), LINK_END.at.0);
     }
 }

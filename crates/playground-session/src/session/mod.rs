@@ -10,7 +10,8 @@
 //! │   ├── Selected         the details that are open, and the way back
 //! │   ├── TimeView         the list of branches
 //! │   ├── SequencePanel    the sequence diagram, and its selected arrow
-//! │   ├── UndoStack        the user's changes
+//! │   ├── UndoStack        the user's changes to it
+//! │   ├── Clusters         the clusters that undo and redo lead to, among them the user's own during an example
 //! │   ├── FirstSteps       the lesson for new users
 //! │   ├── RandomFaults     the faults that happen by themselves, if they are on
 //! │   └── SceneCache       the latest scenes
@@ -19,23 +20,24 @@
 //! │   ├── StopCondition    the goal that the embedding page waits for
 //! │   ├── Episode          what follows the last of the first steps that the user has taken
 //! │   └── Screening        the film of the way to a caption or a goal, and how far it has played
-//! ├── Home                 the user's own cluster while an example is open
 //! └── Questions            "What happens next?" after a command
 //! ```
 //!
 //! The session's own methods only connect these parts. `actions` routes actions, `playing` routes frames, `scenes`
-//! collects the scene, `switching` replaces the cluster, `guiding` tells the first steps, and `phrases` serves the
-//! embedding page.
+//! collects the scene, `switching` replaces the cluster, `undoing` and `home` bring one back, `link_end` limits its
+//! history, `guiding` tells the first steps, and `phrases` serves the embedding page.
 
 mod actions;
 mod announcer;
 mod clicked_message;
+mod clusters;
 mod config;
 mod example;
 mod faults;
 mod first_steps;
 mod guiding;
 mod home;
+mod link_end;
 mod link_replay;
 mod opening;
 mod options;
@@ -61,6 +63,7 @@ mod stop_condition;
 mod switching;
 mod time_view;
 mod undo;
+mod undoing;
 mod workbench;
 
 use raft_sim::{Timeline, World};
@@ -70,9 +73,9 @@ pub use raft_core::{Change, Configuration, Instant, NodeId, ReadMode, Rule, Sett
 pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Moment, Recording, Zones, example_text};
 
 pub use announcer::Notice;
+pub use clusters::SavedHome;
 pub use config::WRITES_PER_SECOND_MAX;
 pub use example::{Solution, TOUR_STEPS, check_solution};
-pub use home::{Home, SavedHome};
 pub use link_replay::{LinkReplay, Replay};
 pub use options::{OPTIONS, parse_election_timeout, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::Player;
@@ -83,7 +86,6 @@ pub use speed::{
     pace_texts, slowdown_milli, speed_in_short, speed_step, speed_text,
 };
 pub use stop_condition::Wait;
-pub use workbench::ReplacedCluster;
 
 pub use crate::director::Position;
 pub use playground_model::Action;
@@ -104,7 +106,6 @@ pub struct Session {
     example: ExampleState,
     /// The next example's history, if it has been simulated already.
     prepared_history: Option<Box<Timeline>>,
-    home: Option<Box<Home>>,
     questions: Questions,
     place: Place,
     /// Whether playback pauses at the end of each line; see `reading`.
@@ -115,6 +116,7 @@ pub struct Session {
     shows_sequence: bool,
     shows_first_steps: bool,
     is_figure: bool,
+    is_full_page: bool,
     /// What the reader can see. Nothing else takes time or is narrated.
     watched_layers: Layers,
     /// The language of the lines, which decides how long they take to read.
@@ -169,7 +171,6 @@ impl Session {
             bench,
             example: ExampleState::None,
             prepared_history: None,
-            home: None,
             questions: Questions::Off,
             waits_after_lines: false,
             has_reduced_motion: false,
@@ -177,6 +178,7 @@ impl Session {
             shows_sequence: false,
             shows_first_steps: false,
             is_figure: false,
+            is_full_page: false,
             watched_layers: Layers::DEFAULT,
             locale: Locale::default(),
         }
@@ -271,6 +273,7 @@ impl Session {
     pub fn adopt_attempt(&mut self) {
         if let Some(attempt) = self.example.attempt_mut() {
             attempt.adopt_linked_moves();
+            self.bench.undo_stack.inherit();
         }
         self.bench.scenes.invalidate_all();
     }

@@ -24,6 +24,8 @@ pub(super) struct Place {
     pub(super) episode: Option<Episode>,
     pub(super) screening: Option<Screening>,
     pub(super) clicked_message: Option<ClickedMessage>,
+    /// Where a command was refused because a link had no room for it.
+    pub(super) full_at: Option<Moment>,
 }
 
 impl Place {
@@ -35,6 +37,7 @@ impl Place {
             episode: None,
             screening: None,
             clicked_message: None,
+            full_at: None,
         }
     }
 

@@ -70,6 +70,9 @@ pub trait Player {
         false
     }
 
+    /// Returns a trace to where it was opened.
+    fn rewind_trace(&mut self) {}
+
     /// The code of the history at the cursor, if it is a recording.
     fn recording_code(&self) -> Option<String> {
         None
@@ -98,7 +101,7 @@ impl Player for Session {
     }
 
     fn announcements(&mut self, layers: Layers) -> Vec<Text> {
-        let last_change = self.bench.last_change_name();
+        let last_change = self.undo_name();
         self.bench.playhead.take_announcements(last_change, layers)
     }
 
@@ -129,7 +132,7 @@ impl Player for Session {
             // The tour's recording goes on to do the user's task for them, which the copy must not show.
             timeline.forget_commands_to_come();
         }
-        copy.bench.return_to_cluster(timeline);
+        copy.bench.show_timeline(timeline);
         Box::new(copy)
     }
 

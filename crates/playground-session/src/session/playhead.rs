@@ -22,7 +22,7 @@ use playground_model::example::Outline;
 use playground_text::Text;
 use playground_view::explain::story::{Narrator, STORY_US};
 use raft_core::Instant;
-use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
+use raft_sim::{CodeSize, Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
 
 use super::announcer::{Announcer, LastAction, Notice};
 use super::playback::Playback;
@@ -55,6 +55,8 @@ impl HistoryId {
 pub(crate) struct Playhead {
     timeline: Timeline,
     history: HistoryId,
+    /// The size of the history's code.
+    code_size: CodeSize,
     narrator: Narrator,
     /// Whether the story may be incomplete at the cursor; see [`Playhead::complete_story`].
     is_story_outdated: bool,
@@ -73,6 +75,7 @@ impl Playhead {
         let first_timeout = timeline.next_step_at().unwrap_or_default();
         let mut playhead = Playhead {
             history: HistoryId::new(),
+            code_size: CodeSize::of(&timeline.recording().config, &[]),
             narrator: Narrator::new(&timeline),
             is_story_outdated: false,
             user_actions: UserActions::default(),
@@ -111,6 +114,30 @@ impl Playhead {
 
     pub(crate) fn end_us(&self) -> u64 {
         self.timeline.end().at.0
+    }
+
+    /// How many of the recorded commands come before the cursor.
+    pub(crate) fn commands_done(&self) -> usize {
+        let commands = &self.timeline.recording().commands;
+        commands.partition_point(|(moment, _)| moment.step < self.world().steps())
+    }
+
+    /// Whether the history's code can still be opened if these commands are recorded at the cursor.
+    pub(crate) fn has_room_for(&self, commands: &[Command]) -> bool {
+        let mut size = self.code_size_at_cursor();
+        let Moment { step, at } = self.timeline.moment();
+        for (step, command) in (step..).zip(commands) {
+            size.add(Moment { step, at }, command);
+        }
+        size.fits()
+    }
+
+    fn code_size_at_cursor(&self) -> CodeSize {
+        let recording = self.timeline.recording();
+        match self.commands_done() {
+            done if done == self.code_size.commands() => self.code_size.clone(),
+            done => CodeSize::of(&recording.config, &recording.commands[..done]),
+        }
     }
 
     /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes. It
@@ -363,8 +390,12 @@ impl Playhead {
         self.narrator.forget_future(&self.timeline);
         self.playback.cut();
         self.unreported_from.get_or_insert(self.timeline.moment());
+        self.code_size = self.code_size_at_cursor();
         self.timeline.record(command);
         self.history = HistoryId::new();
+        if let Some((moment, command)) = self.timeline.recording().commands.last() {
+            self.code_size.add(*moment, command);
+        }
         self.user_actions.add_step(&self.timeline, &mut self.narrator);
     }
 
@@ -372,16 +403,36 @@ impl Playhead {
         let count = self.timeline.recording().commands.len();
         self.timeline.forget_commands_to_come();
         if self.timeline.recording().commands.len() < count {
-            self.history = HistoryId::new();
+            self.renew_history();
         }
+    }
+
+    /// Rewinds to the last moment that has neither more steps nor a later time than `limit`, and ends the history
+    /// there.
+    pub(crate) fn cut_off_at(&mut self, limit: Moment) {
+        let at = self.world().now().min(limit.at);
+        self.timeline.seek_to(at);
+        if self.world().steps() > limit.step {
+            self.timeline.seek(Moment { at, ..limit });
+        }
+        self.timeline.forget_future();
+        self.narrator.forget_future(&self.timeline);
+        self.renew_history();
+        self.pause();
+        self.finish_jump();
+    }
+
+    pub(crate) fn drop_branch(&mut self, index: usize) {
+        self.timeline.drop_branch(index);
     }
 
     /// Shows another timeline and restarts the story at its cursor. Returns the old timeline.
     pub(crate) fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
         self.narrator = Narrator::new(&timeline);
         self.cut();
-        self.history = HistoryId::new();
-        std::mem::replace(&mut self.timeline, timeline)
+        let old = std::mem::replace(&mut self.timeline, timeline);
+        self.renew_history();
+        old
     }
 
     /// Lets `switch` choose another history, and goes to its end. Returns false if `switch` does, which means that the
@@ -396,11 +447,11 @@ impl Playhead {
         if !has_switched {
             return false;
         }
-        self.history = HistoryId::new();
+        self.renew_history();
         let end = self.timeline.end();
         // The story remains valid up to where the branches diverge.
         if let Some(divergence) = self.timeline.recording().diverges_at(&abandoned) {
-            self.timeline.seek(divergence);
+            self.timeline.seek(divergence.min(end));
             self.narrator.forget_future(&self.timeline);
             at_divergence(&self.timeline);
             if self.narrator.covers_cursor(&self.timeline) {
@@ -409,6 +460,12 @@ impl Playhead {
         }
         self.skip_to(end);
         true
+    }
+
+    fn renew_history(&mut self) {
+        let recording = self.timeline.recording();
+        self.history = HistoryId::new();
+        self.code_size = CodeSize::of(&recording.config, &recording.commands);
     }
 }
 

@@ -32,6 +32,7 @@ impl Session {
         let span_us_before = self.bench.playhead.span_us();
         self.bench.playhead.playback.haste.advance(elapsed_us);
         self.play_frame(elapsed_us);
+        self.stop_at_link_end();
 
         self.in_example(ActiveExample::check_goals);
         self.take_random_turn();

@@ -7,8 +7,8 @@
 //! - An example.
 //! - An *outage*, which is the simulation behind one row of the table of failures that the cluster can survive.
 //!
-//! Examples and outages are temporary. Opening one saves the user's own cluster as the [`Home`], and closing it
-//! restores that cluster. Starting a new cluster or opening a code discards the home.
+//! Examples and outages are temporary. Opening one makes the user's own cluster the *home*, to which closing it
+//! returns. After a new cluster or a code there is no home, and only undo leads back.
 
 use std::rc::Rc;
 
@@ -19,7 +19,7 @@ use playground_view::failure_table::table_config;
 use raft_sim::{Code, CodeError, Config, Timeline};
 
 use super::example::{ActiveExample, ExampleState};
-use super::{Action, Home, LinkReplay, ReplacedCluster, Replay, SavedHome, Session, opening};
+use super::{Action, LinkReplay, Replay, Session, opening};
 
 impl Session {
     /// Creates a session by replaying a code up to its moment, where it is paused. The [`Replay`] says whether the
@@ -40,25 +40,21 @@ impl Session {
         Ok(replay)
     }
 
-    /// Replaces this session with another, but keeps two preferences: the speed, and whether the user is quizzed.
-    pub fn replace_with(&mut self, mut session: Session) {
-        let playback = &mut session.bench.playhead.playback;
-        playback.copy_speed(&self.bench.playhead.playback);
-        session.questions = self.questions.carried_over();
-        // The embedding page may be waiting for a goal, and must hear that it is gone.
+    /// Replaces this session with one that has replayed a code. The speed, the questions and the clusters for undo
+    /// carry over.
+    pub fn replace_with(&mut self, session: Session) {
+        self.take_over(session);
+        self.bench.clusters.forget_home();
+    }
+
+    fn take_over(&mut self, session: Session) {
         let old = std::mem::replace(self, session);
+        self.bench.succeed(old.bench);
+        self.questions = old.questions.carried_over();
+        self.is_full_page = old.is_full_page;
+        // The embedding page may be waiting for a goal, and must hear that it is gone.
         self.place = old.place;
         self.follow_history();
-    }
-
-    /// Saves the cluster so that opening a code can be undone. Afterward, pass it to [`Session::keep_for_undo`].
-    pub fn set_aside(&mut self) -> ReplacedCluster {
-        self.bench.set_aside()
-    }
-
-    /// Lets undo bring a cluster back, if anything has happened in it.
-    pub fn keep_for_undo(&mut self, replaced: ReplacedCluster) {
-        self.bench.keep_for_undo(replaced);
     }
 
     /// Stores the history of the example that will be opened next, so that opening it needs no replay.
@@ -73,49 +69,9 @@ impl Session {
         };
         session.example = std::mem::take(&mut self.example);
         session.example.forget_closed();
-        session.home = self.home.take();
-        self.replace_with(session);
+        self.take_over(session);
         self.in_example(|open, bench| open.recover_bookmark(bench.timeline()));
         self.update(Action::Pause);
-    }
-
-    /// The user's own cluster while it is set aside.
-    pub fn saved_home(&self) -> Option<SavedHome> {
-        self.home.as_deref().map(Home::save)
-    }
-
-    /// Recovers the home from [`Session::saved_home`], after a reload or the browser's Back or Forward.
-    /// Returns `None` if the code is invalid.
-    ///
-    /// This takes the current home out of the session. The caller should open the example or the outage next, and then
-    /// pass the result to [`Session::keep_home`].
-    pub fn find_home(&mut self, saved: &SavedHome) -> Option<Box<Home>> {
-        let recording = Code::decode(&saved.code).ok()?.recording;
-        // Prefer the cluster in memory, because a code has neither branches nor an undo history.
-        if let Some(home) = self.take_or_save_home()
-            && home.has_recording(&recording)
-        {
-            return Some(home);
-        }
-        let (mut session, _) = Session::with_code(&saved.code).ok()?;
-        session.restore_instruction(&saved.first_steps, Default::default());
-        Some(Box::new(Home::rebuilt(&session.bench, saved.shows_failures)))
-    }
-
-    /// Sets the cluster to restore when the open example or outage is closed.
-    pub fn keep_home(&mut self, home: Box<Home>) {
-        self.home = Some(home);
-        self.bench.scenes.invalidate_all();
-    }
-
-    /// Returns to the user's own cluster if the code describes it, and says whether it does. Opening the code instead
-    /// would lose the cluster's branches and its undo history.
-    pub fn return_home_to(&mut self, code: &str) -> bool {
-        let is_home = self.home.as_ref().is_some_and(|home| home.has_code(code));
-        if is_home {
-            self.update(Action::CloseExample);
-        }
-        is_home
     }
 
     /// Replaces a new cluster's history with its opening, if it has one.
@@ -164,10 +120,14 @@ impl Session {
 
     /// Makes the cluster on screen the user's own, and forgets what belonged to the previous one.
     pub(super) fn adopt_cluster(&mut self) {
+        self.forget_previous_cluster();
+        self.bench.clusters.forget_home();
+    }
+
+    fn forget_previous_cluster(&mut self) {
         self.example.forget_closed();
         self.questions.close();
         self.prepared_history = None;
-        self.home = None;
     }
 
     /// Opens an example at the caption with the index `stop`. An example with an invalid code is ignored.
@@ -179,7 +139,7 @@ impl Session {
             Some(prepared) if *prepared.recording() == recording => *prepared,
             _ => Timeline::replay(recording),
         };
-        self.home = self.take_or_save_home();
+        let home = self.next_home();
 
         // Note the user's own configuration, so that clusters started after this example do not inherit its settings.
         // Any previous example must be closed first: `next_config` only reverts the settings of a closed example.
@@ -188,6 +148,7 @@ impl Session {
 
         self.questions.close();
         self.bench.open(timeline);
+        self.make_previous_cluster_home(home);
         self.example = ExampleState::Open(ActiveExample::open(example, stop, config_before, &mut self.bench));
     }
 
@@ -204,36 +165,10 @@ impl Session {
         }
         let (recording, moment) = recording_of(&config, outage);
 
-        // `restart` discards the home, so hold it here in the meantime.
-        let home = self.take_or_save_home();
-        self.restart(config, recording.seed);
-        self.home = home;
+        let home = self.next_home();
+        self.bench.restart(config, recording.seed);
+        self.make_previous_cluster_home(home);
+        self.forget_previous_cluster();
         self.bench.show_run(recording, moment.step);
-    }
-
-    /// Returns the cluster to restore after an example or an outage, and leaves `self.home` empty.
-    ///
-    /// An existing home is reused, so a user who goes from example to example returns to the cluster from before the
-    /// first one. Otherwise, the cluster on screen is saved, unless it is an example's or has not been used.
-    fn take_or_save_home(&mut self) -> Option<Box<Home>> {
-        if let Some(home) = self.home.take() {
-            return Some(home);
-        }
-        if self.example.open().is_some() {
-            return None;
-        }
-        Home::of(&self.bench).map(Box::new)
-    }
-
-    /// Closes the example or the outage, and shows the user's own cluster again. If there is none, the example's
-    /// cluster stays.
-    pub(super) fn return_home(&mut self) {
-        match self.home.take() {
-            Some(home) => {
-                self.example = ExampleState::None;
-                home.restore(&mut self.bench);
-            }
-            None => self.example.close(self.bench.timeline()),
-        }
     }
 }

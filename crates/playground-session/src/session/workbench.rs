@@ -18,13 +18,13 @@ use std::rc::Rc;
 
 use playground_model::sequence::{Plot, Sequence};
 use playground_model::{Action, Scene, Selection, TimePanel};
-use playground_text::Text;
 use playground_view::situation::situation_at;
 use playground_view::{SessionView, followed};
 use raft_core::Instant;
-use raft_sim::{Command, Config, Recording, Timeline, World};
+use raft_sim::{Command, Config, Moment, Recording, Timeline, World};
 
 use super::announcer::LastAction;
+use super::clusters::Clusters;
 use super::first_steps::FirstSteps;
 use super::opening;
 use super::playhead::Playhead;
@@ -33,10 +33,8 @@ use super::scene_cache::SceneCache;
 use super::selection::Selected;
 use super::sequence_panel::SequencePanel;
 use super::time_view::TimeView;
-use super::undo::{Revert, UndoStack};
+use super::undo::{State, UndoStack};
 use crate::director::Position;
-
-pub use replacing::ReplacedCluster;
 
 /// How far ahead to search for the next message or the next stage of a write, in cluster time.
 const AHEAD_US_MAX: u64 = 2_000_000;
@@ -48,6 +46,7 @@ pub(crate) struct Workbench {
     pub(crate) time_view: TimeView,
     pub(crate) sequence_panel: SequencePanel,
     pub(crate) undo_stack: UndoStack,
+    pub(crate) clusters: Clusters,
     pub(crate) first_steps: FirstSteps,
     pub(crate) random_faults: Option<RandomFaults>,
     pub(crate) scenes: SceneCache,
@@ -66,13 +65,6 @@ pub(crate) enum OnViolation {
 /// The followed write will make no progress soon.
 pub(crate) struct WriteIsStuck;
 
-/// What an undo has reverted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Undone {
-    Commands,
-    NewCluster,
-}
-
 impl Workbench {
     /// A new cluster, paused just before its first election.
     pub(crate) fn new(config: Config, seed: u64) -> Workbench {
@@ -82,6 +74,7 @@ impl Workbench {
             time_view: TimeView::new(TimePanel::Nothing),
             sequence_panel: SequencePanel::default(),
             undo_stack: UndoStack::default(),
+            clusters: Clusters::default(),
             first_steps: FirstSteps::default(),
             random_faults: None,
             scenes: SceneCache::default(),
@@ -217,21 +210,22 @@ impl Workbench {
     /// Records a command at the cursor so that it can be undone. In the past, this begins a new branch.
     pub(crate) fn record(&mut self, command: Command) {
         let before = situation_at(self.timeline());
-        self.add_to_history(command);
+        self.add_to_history(command, UndoStack::record);
+        self.clusters.forget_later();
         self.first_steps
             .progress
             .note_command(&before, self.playhead.timeline());
     }
 
     /// Records the random faults' next command, which counts toward none of the first steps. They end when there is
-    /// none.
+    /// none, or no room for it.
     pub(crate) fn take_random_turn(&mut self) {
-        let Some(command) = random_faults::choose(self.timeline()) else {
+        let fits = |command: &Command| self.playhead.has_room_for(std::slice::from_ref(command));
+        let Some(command) = random_faults::choose(self.timeline()).filter(fits) else {
             self.random_faults = None;
             return;
         };
-        self.undo_stack.begin();
-        self.add_to_history(command);
+        self.add_to_history(command, UndoStack::record_random);
         if let Some(faults) = &mut self.random_faults {
             faults.add_turn(self.playhead.timeline());
         }
@@ -261,7 +255,7 @@ impl Workbench {
         }
     }
 
-    fn add_to_history(&mut self, command: Command) {
+    fn add_to_history(&mut self, command: Command, record: fn(&mut UndoStack, Command, &mut Playhead)) {
         // The write would otherwise leave a branch that the user has never seen.
         self.cancel_opening_write();
 
@@ -270,41 +264,37 @@ impl Workbench {
         self.sequence_panel.forget_after(self.world().steps());
         self.selected.forget_future(self.playhead.timeline());
 
-        self.undo_stack.record(command, &mut self.playhead);
-    }
-
-    /// What [`Workbench::undo`] would revert.
-    pub(crate) fn last_change_name(&self) -> Option<Text> {
-        self.undo_stack.last_change_name(self.timeline().recording())
-    }
-
-    /// Undoes the last change and goes to where it was made. What followed from it is kept as a branch.
-    pub(crate) fn undo(&mut self) -> Option<Undone> {
-        let (name, revert) = self.undo_stack.undo(self.playhead.timeline().recording())?;
-        self.playhead.announcer.set_last_action(LastAction::Undone(name));
-        match revert {
-            Revert::History { recording, end, cursor } => {
-                self.switch_history(|timeline| {
-                    timeline.restore(*recording, end);
-                    // Restoring always switches the history.
-                    true
-                });
-                self.playhead.jump_within_history(cursor);
-                self.selected.forget_future(self.playhead.timeline());
-                Some(Undone::Commands)
-            }
-            Revert::Cluster(timeline, first_steps) => {
-                self.first_steps = first_steps;
-                self.return_to_cluster(*timeline);
-                Some(Undone::NewCluster)
-            }
+        let branches_before = self.timeline().branches().len();
+        record(&mut self.undo_stack, command, &mut self.playhead);
+        if self.timeline().branches().len() > branches_before {
+            self.drop_surplus_branches();
         }
+    }
+
+    /// Drops whatever has been played beyond a limit, and pauses there.
+    pub(crate) fn cut_off_at(&mut self, limit: Moment) {
+        self.playhead.cut_off_at(limit);
+        self.invalidate_history_views();
+        self.sequence_panel.forget_after(self.world().steps());
+        self.selected.forget_future(self.playhead.timeline());
+    }
+
+    /// Goes to a state that undo or redo has chosen. The history on screen is kept as a branch.
+    pub(crate) fn restore(&mut self, State { recording, end, cursor }: State) {
+        self.switch_history(|timeline| {
+            timeline.restore(recording, end);
+            // Restoring always switches the history.
+            true
+        });
+        self.playhead.jump_within_history(cursor);
+        self.selected.forget_future(self.playhead.timeline());
     }
 
     /// Goes to the end of a branch. The current branch becomes the last one in the list.
     pub(crate) fn switch_to_branch(&mut self, index: usize) {
         let has_switched = self.switch_history(|timeline| timeline.switch_branch(index));
         if has_switched {
+            self.undo_stack.forget_undone();
             self.select(Selection::Nothing);
         }
     }
@@ -315,8 +305,8 @@ impl Workbench {
         match branches.rposition(|branch| branch.recording == *recording) {
             Some(index) => self.switch_to_branch(index),
             None => {
-                let old = self.replace_timeline(Timeline::replay(recording.clone()));
-                self.undo_stack.replace_cluster(old, self.first_steps.clone());
+                let old = self.begin_cluster(recording.clone());
+                self.clusters.push(old);
             }
         }
     }
@@ -330,8 +320,15 @@ impl Workbench {
         if has_switched {
             self.invalidate_history_views();
             self.sequence_panel.history_changed();
+            self.drop_surplus_branches();
         }
         has_switched
+    }
+
+    fn drop_surplus_branches(&mut self) {
+        for index in self.undo_stack.surplus_branches(self.timeline()) {
+            self.playhead.drop_branch(index);
+        }
     }
 
     /// Shows another cluster and returns the old timeline. The selection and the undo stack are left to the caller.

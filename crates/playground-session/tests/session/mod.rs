@@ -4,6 +4,8 @@ mod actions;
 mod branches;
 mod cluster_menu;
 mod elections;
+mod link_end;
+mod losses;
 mod place;
 mod playback;
 mod scenes;

@@ -4,7 +4,7 @@
 
 use super::CodeProblem;
 
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct BitWriter {
     bytes: Vec<u8>,
     /// How many bits of the last byte are used; zero if it is full.
@@ -47,6 +47,10 @@ impl BitWriter {
         }
         self.bit(false);
         self.bits(offset, size);
+    }
+
+    pub(super) fn byte_count(&self) -> usize {
+        self.bytes.len()
     }
 
     /// Returns the bytes written. The last byte is padded with zeros.

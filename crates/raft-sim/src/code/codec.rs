@@ -22,7 +22,7 @@ const ZEROS_MIN_BITS: u32 = 1;
 const DIGITS_MIN_BITS: u32 = 4;
 const LIST_LEN_MIN_BITS: u32 = 2;
 
-#[derive(Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Writer {
     pub(super) bits: BitWriter,
     /// The width in bits of an initial server's ID.

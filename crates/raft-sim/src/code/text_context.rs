@@ -14,6 +14,7 @@ use crate::{Command, kv};
 
 /// What has already appeared in the recording. Keys tend to repeat, and the values from the page's write button count
 /// up.
+#[derive(Clone, Debug)]
 pub(super) struct TextContext {
     /// All non-numeric strings, in order of first appearance.
     pub(super) words: Vec<Arc<str>>,

@@ -36,9 +36,6 @@ enum CurrentBranch {
 }
 
 impl Timeline {
-    /// The maximum number of branches kept. The one that was abandoned first is dropped first.
-    pub const BRANCHES_MAX: usize = 20;
-
     /// The abandoned branches, in the order in which they were left.
     #[must_use]
     pub fn branches(&self) -> &[Branch] {
@@ -60,6 +57,15 @@ impl Timeline {
         let branch = self.branches.remove(branch);
         self.switch_to(branch.number, branch.recording, branch.end, CurrentBranch::Keep);
         true
+    }
+
+    /// Drops an abandoned branch, given its position in [`Timeline::branches`]. The timeline drops none by itself.
+    ///
+    /// # Panics
+    ///
+    /// Panics if there is no such branch.
+    pub fn drop_branch(&mut self, branch: usize) {
+        self.branches.remove(branch);
     }
 
     /// Restores an earlier state of the history, given by its recording and its end, for example before a command. The
@@ -103,9 +109,10 @@ impl Timeline {
 
     /// Makes `recording` the current branch, with this number, and moves the cursor to `end`.
     fn switch_to(&mut self, number: u64, recording: Recording, end: Moment, current: CurrentBranch) {
-        // Go to the fork. Recordings with the same commands share everything until the shorter history ends.
-        let fork = self.recording.diverges_at(&recording).unwrap_or(self.end.min(end));
-        self.seek(fork);
+        // Go to the fork. Recordings with the same commands share everything until the shorter history ends. A fork can
+        // be just after `end`, because a command's time is rounded up.
+        let fork = self.recording.diverges_at(&recording).unwrap_or(self.end);
+        self.seek(fork.min(end));
         if current == CurrentBranch::Keep {
             self.keep_branch();
         }
@@ -140,9 +147,6 @@ impl Timeline {
 
     /// Adds the current branch to the list.
     pub(super) fn keep_branch(&mut self) {
-        if self.branches.len() == Timeline::BRANCHES_MAX {
-            self.branches.remove(0);
-        }
         self.branches.push(Branch {
             number: self.branch_number,
             recording: self.recording.clone(),

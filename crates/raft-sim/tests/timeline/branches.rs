@@ -115,25 +115,21 @@ fn branch_without_commands_is_kept_if_long() {
 }
 
 #[test]
-fn only_the_latest_branches_are_kept() {
+fn branches_are_kept_until_they_are_dropped() {
     let mut timeline = Timeline::new(Config::default(), 9);
-    let abandoned = Timeline::BRANCHES_MAX as u64 + 5;
-    for value in 0..=abandoned {
+    for value in 0..=30 {
         timeline.seek_to(Instant(SECOND - value));
         timeline.record(write(value));
         timeline.advance_to(Instant(SECOND + 1_000 * value));
     }
+    timeline.drop_branch(0);
 
-    // Each branch is recognized by the time of its end. The five oldest have been dropped.
+    // Each branch is recognized by the time of its end.
     let ends: Vec<u64> = timeline.branches().iter().map(|branch| branch.end.at.0).collect();
-    let expected: Vec<u64> = (5..abandoned).map(|value| SECOND + 1_000 * value).collect();
+    let expected: Vec<u64> = (1..30).map(|value| SECOND + 1_000 * value).collect();
     assert_eq!(ends, expected);
     assert!(timeline.switch_branch(0));
-    assert_eq!(
-        timeline.branches().len(),
-        Timeline::BRANCHES_MAX,
-        "switching swaps two branches"
-    );
+    assert_eq!(timeline.branches().len(), 29, "switching swaps two branches");
 }
 
 #[test]

@@ -128,6 +128,10 @@ impl ActiveExample {
         self.kind == ExampleKind::Tour
     }
 
+    pub(crate) fn is_puzzle(&self) -> bool {
+        self.kind == ExampleKind::Puzzle
+    }
+
     pub(crate) fn has_captions(&self) -> bool {
         self.example.has_captions()
     }
@@ -289,9 +293,10 @@ impl ActiveExample {
         }
     }
 
-    /// In a tour, drops the recorded commands that would do the user's task for them.
+    /// In a tour, drops the recorded commands that would do the user's task for them. The user's own commands stay.
     pub(crate) fn leave_task_to_user(&self, bench: &mut Workbench) {
-        if self.is_at_tour_step() {
+        let commands = &bench.timeline().recording().commands;
+        if self.is_at_tour_step() && self.recording.commands.starts_with(commands) {
             bench.playhead.forget_commands_to_come();
         }
     }

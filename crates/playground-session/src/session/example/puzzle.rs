@@ -23,7 +23,7 @@ use raft_sim::{Code, Command, Moment, Recording, Timeline};
 use super::forecast::Forecast;
 use super::goals::Goals;
 use super::limits::Limits;
-use crate::session::link_replay::LINK_END;
+use crate::session::link_end::LINK_END;
 use crate::session::playhead::Playhead;
 use crate::session::sharing::link_problem;
 
@@ -108,6 +108,12 @@ impl PuzzleAttempt {
         (self.example_duration_us as f64 / SOLUTION_SECONDS).clamp(1e6 / 25.0, 1e6)
     }
 
+    /// Whether a history is an attempt at this puzzle, rather than another cluster's.
+    pub(crate) fn is_about(&self, recording: &Recording) -> bool {
+        let start = self.goals.judge.start();
+        (&start.config, start.seed) == (&recording.config, recording.seed)
+    }
+
     pub(crate) fn limits<'a>(&'a self, timeline: &'a Timeline) -> Limits<'a> {
         Limits::new(&self.goals, timeline)
     }
@@ -171,8 +177,8 @@ impl PuzzleAttempt {
         };
         let mut recording = timeline.recording().clone();
         recording.commands.retain(|(moment, _)| moment.step < end.step);
-        // A code includes the history's hash at its final moment, which takes a replay to compute.
-        let mut replay = Timeline::replay(recording.clone());
+        // A code includes the history's hash at its final moment, which can be before the cursor.
+        let mut replay = timeline.fork();
         replay.seek(end);
         Some(Code::new(recording, end, replay.world().trace_hash()).encode())
     }

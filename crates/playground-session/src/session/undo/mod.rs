@@ -1,58 +1,57 @@
-//! The user's changes to the cluster, for undo.
+//! The user's changes to one cluster, for undo and redo. `clusters` does the same for the change of the cluster itself.
 //!
-//! Each change remembers the history before it. A change can be undone while it is part of the current history, so
-//! switching branches needs no special handling.
+//! A *change* is the commands of one action. Call `begin` before each action: all commands that are recorded until the
+//! next `begin` form one change. Each change remembers the history before it, and can be undone while it is part of the
+//! current history, so switching branches needs no special handling.
 //!
-//! A change is either the commands of one action, or the replacement of the whole cluster. Call `begin` before each
-//! action: all commands that are recorded until the next `begin` form one change. `undo` only returns the state to
-//! restore, and the workbench restores it.
+//! `undo` and `redo` only return the [`State`] to restore, and the workbench restores it.
 
 mod names;
 
-use playground_text::{Text, undo as words};
+use std::collections::BTreeSet;
+
+use playground_text::Text;
 use raft_sim::{Command, Moment, Recording, Timeline};
 
 use super::announcer::LastAction;
-use super::first_steps::FirstSteps;
 use super::playhead::Playhead;
 
-const CHANGES_MAX: usize = 100;
-/// Each former cluster keeps its whole history in memory.
-const CLUSTERS_MAX: usize = 10;
+/// How many branches are kept besides those with commands of the user's.
+const SPARE_BRANCHES_MAX: usize = 20;
 
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub(crate) struct UndoStack {
-    /// Oldest first.
+    /// Oldest first. An undone change stays, because the user can return to its branch.
     changes: Vec<Change>,
     /// Whether the next command belongs to the last change. One action can need several commands.
     is_change_open: bool,
+    /// For each undo, the change's name and the state that redo returns to. Oldest first.
+    undone: Vec<(Text, State)>,
+    /// The moments of the random faults' commands, in any branch.
+    random_turns: BTreeSet<Moment>,
+    /// Whether the cluster came with commands that the user may have made, as after a reload.
+    is_inherited: bool,
 }
 
-#[derive(Clone, Debug)]
-enum Change {
-    Commands {
-        commands: Vec<Command>,
-        /// The first command's moment and its index in the recording.
-        first_moment: Moment,
-        first_index: usize,
-        /// The later commands that the change replaced, if the cursor was in the past.
-        replaced: Vec<(Moment, Command)>,
-        /// The end of the history and the cursor before the change.
-        end: Moment,
-        cursor: Moment,
-    },
-    /// A new cluster replaced this one.
-    Cluster(Box<Timeline>, FirstSteps),
+#[derive(Debug)]
+struct Change {
+    commands: Vec<Command>,
+    /// The first command's moment and its index in the recording.
+    first_moment: Moment,
+    first_index: usize,
+    /// The recording before the change, if the change replaced some of its commands.
+    replaced: Option<Recording>,
+    /// The end of the history and the cursor before the change.
+    end: Moment,
+    cursor: Moment,
 }
 
-/// The state to restore in order to undo a change.
-pub(crate) enum Revert {
-    History {
-        recording: Box<Recording>,
-        end: Moment,
-        cursor: Moment,
-    },
-    Cluster(Box<Timeline>, FirstSteps),
+/// A history of the cluster, and a place in it.
+#[derive(Debug)]
+pub(crate) struct State {
+    pub(crate) recording: Recording,
+    pub(crate) end: Moment,
+    pub(crate) cursor: Moment,
 }
 
 impl UndoStack {
@@ -61,126 +60,140 @@ impl UndoStack {
         self.is_change_open = false;
     }
 
-    /// Records a command at the playhead, and remembers how to undo it.
+    /// Records a command of the user's at the playhead, and remembers how to undo it.
     pub(crate) fn record(&mut self, command: Command, playhead: &mut Playhead) {
-        if self.is_change_open
-            && let Some(Change::Commands { commands, .. }) = self.changes.last_mut()
-        {
-            commands.push(command.clone());
-            playhead.record(command);
-            playhead.announcer.set_last_action(LastAction::Commands);
-            return;
-        }
-
         let end = playhead.timeline().end();
         let cursor = playhead.timeline().moment();
-        let recorded = &playhead.timeline().recording().commands;
-        let index = recorded.partition_point(|(moment, _)| moment.step < cursor.step);
-        let replaced = recorded[index..].to_vec();
+        let recording = playhead.timeline().recording();
+        let index = playhead.commands_done();
+        let replaced = (index < recording.commands.len()).then(|| recording.clone());
+
         playhead.record(command.clone());
-        playhead
-            .announcer
-            .set_last_action(LastAction::Command(playhead.world().steps()));
-        self.changes.push(Change::Commands {
-            commands: vec![command],
-            first_moment: playhead.timeline().recording().commands[index].0,
-            first_index: index,
-            replaced,
-            end,
-            cursor,
-        });
-        self.is_change_open = true;
-        if self.changes.len() > CHANGES_MAX {
-            self.changes.remove(0);
+        let (moment, _) = playhead.timeline().recording().commands[index];
+        self.random_turns.remove(&moment);
+        self.undone.clear();
+
+        if self.is_change_open
+            && let Some(change) = self.changes.last_mut()
+        {
+            change.commands.push(command);
+            playhead.announcer.set_last_action(LastAction::Commands);
+        } else {
+            self.changes.push(Change {
+                commands: vec![command],
+                first_moment: moment,
+                first_index: index,
+                replaced,
+                end,
+                cursor,
+            });
+            self.is_change_open = true;
+            let step = playhead.world().steps();
+            playhead.announcer.set_last_action(LastAction::Command(step));
         }
+    }
+
+    /// Records a command of the random faults, which undo passes over.
+    pub(crate) fn record_random(&mut self, command: Command, playhead: &mut Playhead) {
+        self.begin();
+        playhead.record(command);
+        let last = playhead.timeline().recording().commands.last();
+        self.random_turns.extend(last.map(|&(moment, _)| moment));
     }
 
     /// The commands of the current action, if it has any.
     pub(crate) fn just_recorded(&self) -> Option<&[Command]> {
-        match self.changes.last()? {
-            Change::Commands { commands, .. } if self.is_change_open => Some(commands),
-            _ => None,
-        }
+        let change = self.changes.last().filter(|_| self.is_change_open)?;
+        Some(&change.commands)
     }
 
-    /// Remembers a cluster that a new one replaces.
-    pub(crate) fn replace_cluster(&mut self, timeline: Timeline, first_steps: FirstSteps) {
-        self.changes.push(Change::Cluster(Box::new(timeline), first_steps));
-        // Keep the newest `CLUSTERS_MAX` clusters. Drop the next older one together with every change before it.
-        let is_cluster = |&index: &usize| matches!(self.changes[index], Change::Cluster(..));
-        if let Some(oldest) = (0..self.changes.len()).rev().filter(is_cluster).nth(CLUSTERS_MAX) {
-            self.changes.drain(..=oldest);
-        }
+    /// Counts the commands that the cluster came with as the user's work, although they cannot be undone.
+    pub(crate) fn inherit(&mut self) {
+        self.is_inherited = true;
     }
 
-    /// Remembers a cluster only if anything has happened in it. The cluster that a link replaces on loading is unused.
-    pub(crate) fn replace_used_cluster(&mut self, timeline: Timeline, first_steps: FirstSteps) {
-        if timeline.end().step > 0 {
-            self.replace_cluster(timeline, first_steps);
-        }
+    /// Whether any command has been added to the cluster since it was opened.
+    pub(crate) fn has_changes(&self) -> bool {
+        !self.changes.is_empty() || !self.random_turns.is_empty()
     }
 
-    pub(crate) fn last_change_name(&self, current: &Recording) -> Option<Text> {
-        Some(self.changes[self.last_change_index(current)?].name())
+    /// Whether the cluster has a history that the user could not simply open again.
+    pub(crate) fn has_work(&self) -> bool {
+        self.has_changes() || self.is_inherited
     }
 
-    /// The name of the last change to the current history, and the state from before that change.
-    pub(crate) fn undo(&mut self, current: &Recording) -> Option<(Text, Revert)> {
-        let last = self.last_change_index(current)?;
-        let change = match &self.changes[last] {
-            // Commands stay on the stack, because the user can return to their branch.
-            commands @ Change::Commands { .. } => commands.clone(),
-            Change::Cluster(..) => self.changes.drain(last..).next()?,
+    pub(crate) fn undo_name(&self, current: &Recording) -> Option<Text> {
+        Some(names::of_commands(&self.last_change(current)?.commands))
+    }
+
+    pub(crate) fn redo_name(&self) -> Option<Text> {
+        self.undone.last().map(|(name, _)| name.clone())
+    }
+
+    /// The state from before the last change to the current history.
+    pub(crate) fn undo(&mut self, timeline: &Timeline) -> Option<State> {
+        let current = timeline.recording();
+        let change = self.last_change(current)?;
+        let name = names::of_commands(&change.commands);
+        let before = change.state_before(current);
+        let after = State {
+            recording: current.clone(),
+            end: timeline.end(),
+            cursor: timeline.moment(),
         };
-        Some((change.name(), change.revert(current)))
+        self.undone.push((name, after));
+        Some(before)
     }
 
-    /// The position on the stack of the newest change that is part of the current history.
-    ///
-    /// The changes to an earlier cluster are below that cluster's entry, so the search never reaches them.
-    fn last_change_index(&self, current: &Recording) -> Option<usize> {
-        self.changes.iter().rposition(|change| change.is_part_of(current))
+    /// The state from before the last undo.
+    pub(crate) fn redo(&mut self) -> Option<State> {
+        self.undone.pop().map(|(_, state)| state)
+    }
+
+    /// Call this when the user has gone another way. What they had undone remains in the list of branches.
+    pub(crate) fn forget_undone(&mut self) {
+        self.undone.clear();
+    }
+
+    /// The positions of the branches that can go, last first. Wherever such a branch differs from the current history,
+    /// it has only random faults, or no commands at all.
+    pub(crate) fn surplus_branches(&self, timeline: &Timeline) -> Vec<usize> {
+        let is_spare = |&index: &usize| {
+            let commands = &timeline.branches()[index].recording.commands;
+            let pairs = commands.iter().zip(&timeline.recording().commands);
+            let shared = pairs.take_while(|(one, other)| one == other).count();
+            let mut own = commands[shared..].iter();
+            own.all(|(moment, _)| self.random_turns.contains(moment))
+        };
+        let newest_first = (0..timeline.branches().len()).rev();
+        newest_first.filter(is_spare).skip(SPARE_BRANCHES_MAX).collect()
+    }
+
+    /// The newest change that is part of the current history.
+    fn last_change(&self, current: &Recording) -> Option<&Change> {
+        self.changes.iter().rfind(|change| change.is_part_of(current))
     }
 }
 
 impl Change {
     fn is_part_of(&self, recording: &Recording) -> bool {
-        match self {
-            Change::Commands {
-                commands,
-                first_moment,
-                first_index,
-                ..
-            } => {
-                let recorded = recording.commands.get(*first_index);
-                recorded.is_some_and(|(moment, command)| *moment == *first_moment && *command == commands[0])
-            }
-            Change::Cluster(..) => true,
-        }
+        let recorded = recording.commands.get(self.first_index);
+        recorded.is_some_and(|(moment, command)| *moment == self.first_moment && *command == self.commands[0])
     }
 
-    fn name(&self) -> Text {
-        match self {
-            Change::Commands { commands, .. } => names::of_commands(commands),
-            Change::Cluster(..) => words::new_cluster(),
+    fn state_before(&self, current: &Recording) -> State {
+        let mut recording = current.clone();
+        recording.commands.truncate(self.first_index);
+        // Another branch can have the same command at the same moment, but not the same future.
+        if let Some(replaced) = &self.replaced
+            && replaced.commands.starts_with(&recording.commands)
+        {
+            recording = replaced.clone();
         }
-    }
-
-    fn revert(self, current: &Recording) -> Revert {
-        match self {
-            Change::Commands {
-                first_index,
-                replaced,
-                end,
-                cursor,
-                ..
-            } => {
-                let mut recording = Box::new(current.clone());
-                recording.commands.truncate(first_index);
-                recording.commands.extend(replaced);
-                Revert::History { recording, end, cursor }
-            }
-            Change::Cluster(timeline, first_steps) => Revert::Cluster(timeline, first_steps),
+        State {
+            recording,
+            end: self.end,
+            cursor: self.cursor,
         }
     }
 }

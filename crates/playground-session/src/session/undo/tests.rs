@@ -5,7 +5,8 @@ use playground_model::cluster::Switch;
 use playground_model::network::{Dial, Preset};
 use playground_text::Lang;
 
-use super::*;
+use raft_sim::Command;
+
 use crate::session::{Action, Session};
 
 fn with_leader() -> Session {
@@ -125,5 +126,73 @@ fn undo_names_each_change() {
     ] {
         session.update(action);
         assert_eq!(undo_label(&mut session, Lang::En), en);
+    }
+}
+
+fn watch_random_faults(session: &mut Session, seconds: u64) {
+    session.update(Action::SetSlowdown { milli: 1_000 });
+    session.update(Action::Play);
+    (0..seconds * 20).for_each(|_| session.tick(50_000));
+}
+
+#[test]
+fn undo_passes_over_random_faults_and_redo_brings_them_back() {
+    let mut session = with_leader();
+    session.update(Action::Crash { server: 3 });
+    session.update(Action::ToggleRandomFaults);
+    watch_random_faults(&mut session, 3);
+    assert!(session.timeline().recording().commands.len() > 5);
+    assert_eq!(undo_label(&mut session, Lang::En), "crash S3");
+    let stormy = session.code();
+
+    session.update(Action::Undo);
+    assert!(session.timeline().recording().commands.is_empty());
+    watch_random_faults(&mut session, 2);
+    assert_eq!(undo_label(&mut session, Lang::En), "");
+    session.update(Action::Redo);
+    assert_eq!(session.code(), stormy);
+}
+
+#[test]
+fn only_branches_without_the_users_commands_are_dropped() {
+    let mut session = with_leader();
+    session.update(Action::WriteNext);
+    let written = session.timeline().recording().clone();
+    session.update(Action::SeekTo { us: 500_000 });
+    for _ in 0..30 {
+        session.update(Action::Toggle { server: 3 });
+        advance_us(&mut session, 500_000);
+        session.update(Action::SeekTo {
+            us: session.now_us() - 200_000,
+        });
+    }
+    let branches = session.timeline().branches();
+    assert_eq!(branches.len(), 1 + super::SPARE_BRANCHES_MAX);
+    assert_eq!(branches[0].recording, written);
+}
+
+#[test]
+fn undo_at_the_present_leaves_no_future() {
+    let mut session = with_leader();
+    advance_us(&mut session, 12_345);
+    session.update(Action::Crash { server: 3 });
+    session.update(Action::Undo);
+    assert_eq!(session.scene().future_us, None);
+}
+
+#[test]
+fn a_new_change_ends_redo_except_for_a_cluster_with_work() {
+    for (has_work, redo) in [(false, None), (true, Some("new cluster".to_owned()))] {
+        let mut session = with_leader();
+        session.update(Action::SetServers { servers: 3 });
+        if has_work {
+            session.update(Action::WriteNext);
+            session.update(Action::Undo);
+        }
+        session.update(Action::Undo);
+        session.update(Action::Crash { server: 1 });
+        session.update(Action::Undo);
+        session.update(Action::Crash { server: 2 });
+        assert_eq!(session.scene().redo.as_ref().map(|redo| redo.text(Lang::En)), redo);
     }
 }

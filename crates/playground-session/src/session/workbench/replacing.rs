@@ -1,5 +1,5 @@
-//! Puts another cluster on the workbench. The methods differ in what carries over from the old cluster, and in whether
-//! undo can bring it back.
+//! Puts another cluster on the workbench. The methods differ in what carries over from the old cluster. Undo brings
+//! that cluster back, at least if it has any of the user's work.
 
 use std::mem;
 
@@ -7,19 +7,20 @@ use playground_model::Selection;
 use raft_sim::{Config, Moment, Recording, Timeline};
 
 use super::Workbench;
-use crate::session::first_steps::FirstSteps;
+use crate::session::clusters::Cluster;
+use crate::session::opening;
 use crate::session::time_view::TimeView;
-use crate::session::undo::UndoStack;
-
-/// A cluster that is about to be replaced, with what the user has done in it.
-#[derive(Debug)]
-pub struct ReplacedCluster {
-    timeline: Timeline,
-    first_steps: FirstSteps,
-    undo_stack: UndoStack,
-}
 
 impl Workbench {
+    /// Whether there is anything to come back to. The cluster that a link replaces on loading is unused.
+    pub(crate) fn is_used(&self) -> bool {
+        let timeline = self.timeline();
+        timeline.end().step > 0
+            || self.undo_stack.has_work()
+            || self.selected.current() == Selection::Failures
+            || opening::is_untouched(timeline.recording())
+    }
+
     /// Starts a new cluster. Playback, the marked server, an open failure table and the way back to the first steps
     /// carry over.
     pub(crate) fn restart(&mut self, config: Config, seed: u64) {
@@ -33,15 +34,13 @@ impl Workbench {
             self.select(Selection::Failures);
         }
         self.first_steps.departure = old.first_steps.departure.clone();
-        self.undo_stack
-            .replace_cluster(old.playhead.into_timeline(), old.first_steps);
+        self.clusters.push(old.into_cluster());
     }
 
-    /// Shows another workbench's cluster. Playback carries over, and undo brings this cluster back.
+    /// Shows another workbench's cluster. Playback carries over.
     pub(crate) fn take_cluster_of(&mut self, other: Workbench) {
-        let first_steps = mem::take(&mut self.first_steps);
-        self.undo_stack.replace_cluster(self.timeline().clone(), first_steps);
-        self.return_to_cluster(other.playhead.into_timeline());
+        let old = self.swap_cluster(other.into_cluster());
+        self.clusters.push(old);
     }
 
     /// Shows an example's timeline, paused. The speed carries over.
@@ -50,11 +49,26 @@ impl Workbench {
         let old = self.start_over(recording.config.clone(), recording.seed);
         self.replace_timeline(timeline);
         self.playhead.playback.copy_speed(&old.playhead.playback);
-        self.undo_stack
-            .replace_used_cluster(old.playhead.into_timeline(), old.first_steps);
+        if old.is_used() {
+            self.clusters.push(old.into_cluster());
+        }
     }
 
-    /// Plays a recording up to a step and pauses there.
+    /// Takes the place of another workbench, after this one has replayed a link. The speed carries over.
+    pub(crate) fn succeed(&mut self, mut old: Workbench) {
+        self.playhead.playback.copy_speed(&old.playhead.playback);
+        self.clusters = mem::take(&mut old.clusters);
+        let recording = self.playhead.timeline().recording();
+        if recording.commands.len() > opening::given_commands(recording) {
+            self.undo_stack.inherit();
+        }
+        let is_same_history = old.timeline().recording() == recording && !old.undo_stack.has_changes();
+        if old.is_used() && !is_same_history {
+            self.clusters.push(old.into_cluster());
+        }
+    }
+
+    /// Plays a recording of this new cluster up to a step, and pauses there.
     pub(crate) fn show_run(&mut self, recording: Recording, step: u64) {
         self.select(Selection::Nothing);
         self.playhead.pause();
@@ -63,45 +77,60 @@ impl Workbench {
         self.playhead.finish_jump();
     }
 
-    /// Pauses at a moment of a recording and clears the undo stack, so that one undo too many cannot leave a puzzle.
-    pub(crate) fn show_without_undo(&mut self, recording: Recording, moment: Moment) {
-        self.replace_timeline(Timeline::replay(recording));
-        self.undo_stack = UndoStack::default();
+    /// Pauses at a moment of a puzzle's recording. Neither a branch nor redo leads from there to the solution.
+    pub(crate) fn show_attempt(&mut self, recording: Recording, moment: Moment) {
+        let old = self.begin_cluster(recording);
+        if old.has_work() {
+            self.clusters.push(old);
+        }
+        self.clusters.go_past_later();
         self.playhead.pause();
         self.select(Selection::Nothing);
         self.playhead.skip_to(moment);
     }
 
-    /// Shows an earlier cluster again, at its own cursor.
-    pub(crate) fn return_to_cluster(&mut self, timeline: Timeline) {
-        self.replace_timeline(timeline);
+    /// Shows one of the other clusters again, given its position among them.
+    pub(crate) fn go_to_cluster(&mut self, index: usize) {
+        let mut clusters = mem::take(&mut self.clusters);
+        clusters.go_to(index, |cluster| self.swap_cluster(cluster));
+        self.clusters = clusters;
+    }
+
+    /// Shows a timeline at its own cursor, and returns the old one.
+    pub(crate) fn show_timeline(&mut self, timeline: Timeline) -> Timeline {
+        let old = self.replace_timeline(timeline);
         self.select(Selection::Nothing);
         self.selected.forget_missing_server(self.playhead.world());
         self.playhead.finish_jump();
+        old
     }
 
-    /// Copies the cluster and takes the undo stack. Pass the result to the next workbench's `keep_for_undo`.
-    pub(crate) fn set_aside(&mut self) -> ReplacedCluster {
-        ReplacedCluster {
-            timeline: self.timeline().clone(),
-            first_steps: self.first_steps.clone(),
-            undo_stack: mem::take(&mut self.undo_stack),
-        }
+    pub(crate) fn into_cluster(self) -> Cluster {
+        Cluster::new(self.playhead.into_timeline(), self.undo_stack, self.first_steps)
     }
 
-    /// Takes over the undo stack from `set_aside`, so that undo can return to the replaced cluster.
-    pub(crate) fn keep_for_undo(&mut self, replaced: ReplacedCluster) {
-        self.undo_stack = replaced.undo_stack;
-        self.undo_stack
-            .replace_used_cluster(replaced.timeline, replaced.first_steps);
-        self.scenes.invalidate_all();
+    /// Shows the start of a recording, and returns the old cluster. Everything else stays as it is.
+    pub(super) fn begin_cluster(&mut self, recording: Recording) -> Cluster {
+        let timeline = self.replace_timeline(Timeline::replay(recording));
+        Cluster::new(timeline, mem::take(&mut self.undo_stack), self.first_steps.clone())
     }
 
-    /// Starts a new cluster, and keeps only the open panel and the undo stack. Returns the rest of the old workbench.
+    /// Shows a cluster, and returns the old one.
+    fn swap_cluster(&mut self, cluster: Cluster) -> Cluster {
+        let (timeline, undo_stack, first_steps) = cluster.into_parts();
+        Cluster::new(
+            self.show_timeline(timeline),
+            mem::replace(&mut self.undo_stack, undo_stack),
+            mem::replace(&mut self.first_steps, first_steps),
+        )
+    }
+
+    /// Starts a new cluster, and keeps only the open panel and the other clusters. Returns the rest of the old
+    /// workbench.
     fn start_over(&mut self, config: Config, seed: u64) -> Workbench {
         let mut old = mem::replace(self, Workbench::new(config, seed));
         self.time_view = TimeView::new(old.time_view.panel());
-        self.undo_stack = mem::take(&mut old.undo_stack);
+        self.clusters = mem::take(&mut old.clusters);
         old
     }
 }

@@ -1,0 +1,163 @@
+//! The clusters that are not on screen: those that undo returns to, and those that redo does.
+//!
+//! They form one row, in which the cluster on screen has a place. A cluster with the user's work in it is never
+//! dropped. One of the earlier clusters can be the *home*: the user's own cluster, while an example or a row of the
+//! failure table is open.
+
+use raft_sim::{Moment, Recording, Timeline};
+
+use super::first_steps::FirstSteps;
+use super::undo::UndoStack;
+
+/// This many clusters on either side of the one on screen keep their checkpoints. The others need a replay.
+const NEARBY_MAX: usize = 10;
+
+#[derive(Debug, Default)]
+pub(crate) struct Clusters {
+    row: Vec<Cluster>,
+    /// How many of them come before the cluster on screen.
+    earlier: usize,
+}
+
+/// A cluster, with what the user has done in it.
+#[derive(Debug)]
+pub(crate) struct Cluster {
+    timeline: Timeline,
+    /// A timeline without checkpoints is at its start instead.
+    cursor: Moment,
+    undo_stack: UndoStack,
+    first_steps: FirstSteps,
+    home: Option<SavedHome>,
+}
+
+/// What a reload keeps of the home.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SavedHome {
+    /// The encoded history.
+    pub code: String,
+    pub shows_failures: bool,
+    /// In the format of `Session::save_instruction`.
+    pub first_steps: String,
+}
+
+impl Clusters {
+    /// Adds a cluster that has just been replaced, so that undo returns to it.
+    pub(crate) fn push(&mut self, replaced: Cluster) {
+        self.forget_later();
+        self.row.insert(self.earlier, replaced);
+        self.earlier += 1;
+
+        let distant = self.earlier.saturating_sub(NEARBY_MAX);
+        self.earlier -= self.row.extract_if(..distant, |cluster| cluster.can_go()).count();
+        self.free_distant();
+    }
+
+    /// Call this when the user has gone another way. Redo then leads only to the clusters with their work.
+    pub(crate) fn forget_later(&mut self) {
+        let later = self.row.split_off(self.earlier);
+        self.row.extend(later.into_iter().filter(|cluster| !cluster.can_go()));
+    }
+
+    /// Leaves nothing to redo. The later clusters with work become earlier ones.
+    pub(crate) fn go_past_later(&mut self) {
+        self.forget_later();
+        self.earlier = self.row.len();
+    }
+
+    /// The position of the cluster that undo returns to.
+    pub(crate) fn previous(&self) -> Option<usize> {
+        self.earlier.checked_sub(1)
+    }
+
+    /// The position of the cluster that redo returns to.
+    pub(crate) fn next(&self) -> Option<usize> {
+        (self.earlier < self.row.len()).then_some(self.earlier)
+    }
+
+    /// The position of the nearest cluster with this history and this cursor.
+    pub(crate) fn find(&self, recording: &Recording, cursor: Moment) -> Option<usize> {
+        let matches = |&index: &usize| {
+            let cluster = &self.row[index];
+            cluster.cursor == cursor && cluster.timeline.recording() == recording
+        };
+        let mut nearest_first = (0..self.earlier).rev().chain(self.earlier..self.row.len());
+        nearest_first.find(matches)
+    }
+
+    /// Hands the cluster at `index` to `show`, which returns the one that was on screen. The row keeps its order.
+    pub(crate) fn go_to(&mut self, index: usize, show: impl FnOnce(Cluster) -> Cluster) {
+        let mut cluster = self.row.remove(index);
+        if index < self.earlier {
+            // The next redo must lead back.
+            cluster.undo_stack.forget_undone();
+            self.row.insert(self.earlier - 1, show(cluster));
+            self.earlier = index;
+        } else {
+            self.row.insert(self.earlier, show(cluster));
+            self.earlier = index + 1;
+        }
+        for later in &mut self.row[self.earlier..] {
+            later.home = None;
+        }
+        self.free_distant();
+    }
+
+    /// The home and its position.
+    pub(crate) fn home(&self) -> Option<(usize, &SavedHome)> {
+        let mut earlier = self.row[..self.earlier].iter().enumerate().rev();
+        earlier.find_map(|(index, cluster)| Some((index, cluster.home.as_ref()?)))
+    }
+
+    /// Makes the cluster at `index` the home. A later cluster moves to just before the one on screen.
+    pub(crate) fn set_home(&mut self, index: usize, home: SavedHome) {
+        self.forget_home();
+        self.row[index].home = Some(home);
+        if index >= self.earlier {
+            self.row[self.earlier..=index].rotate_right(1);
+            self.earlier += 1;
+        }
+    }
+
+    pub(crate) fn forget_home(&mut self) {
+        for cluster in &mut self.row {
+            cluster.home = None;
+        }
+    }
+
+    fn free_distant(&mut self) {
+        let nearby = self.earlier.saturating_sub(NEARBY_MAX)..self.earlier + NEARBY_MAX;
+        for (index, cluster) in self.row.iter_mut().enumerate() {
+            if !nearby.contains(&index) && cluster.timeline.moment().step > 0 {
+                cluster.timeline.free_checkpoints();
+            }
+        }
+    }
+}
+
+impl Cluster {
+    pub(crate) fn new(timeline: Timeline, mut undo_stack: UndoStack, first_steps: FirstSteps) -> Cluster {
+        undo_stack.begin();
+        Cluster {
+            cursor: timeline.moment(),
+            timeline,
+            undo_stack,
+            first_steps,
+            home: None,
+        }
+    }
+
+    pub(crate) fn has_work(&self) -> bool {
+        self.undo_stack.has_work()
+    }
+
+    pub(crate) fn into_parts(mut self) -> (Timeline, UndoStack, FirstSteps) {
+        if self.timeline.moment() != self.cursor {
+            self.timeline.seek(self.cursor);
+        }
+        (self.timeline, self.undo_stack, self.first_steps)
+    }
+
+    fn can_go(&self) -> bool {
+        !self.has_work() && self.home.is_none()
+    }
+}

@@ -1,0 +1,51 @@
+//! Undo and redo. Each first goes through the changes to the cluster on screen, and then to the neighboring cluster.
+
+use playground_text::{Text, undo as words};
+
+use super::Session;
+use super::announcer::LastAction;
+
+impl Session {
+    /// What undo would revert.
+    pub(super) fn undo_name(&self) -> Option<Text> {
+        let change = self.bench.undo_stack.undo_name(self.timeline().recording());
+        change.or_else(|| self.previous_cluster().map(|_| words::new_cluster()))
+    }
+
+    /// What redo would bring back.
+    pub(super) fn redo_name(&self) -> Option<Text> {
+        let change = self.bench.undo_stack.redo_name();
+        change.or_else(|| self.bench.clusters.next().map(|_| words::new_cluster()))
+    }
+
+    /// Undoes the user's last change, and goes to where it was made.
+    pub(super) fn undo(&mut self) {
+        let Some(name) = self.undo_name() else { return };
+        self.bench.playhead.announcer.set_last_action(LastAction::Undone(name));
+        if let Some(state) = self.bench.undo_stack.undo(self.bench.playhead.timeline()) {
+            self.bench.restore(state);
+        } else if let Some(index) = self.previous_cluster() {
+            self.bench.go_to_cluster(index);
+        }
+    }
+
+    /// Returns to what was on screen before the last undo.
+    pub(super) fn redo(&mut self) {
+        let Some(name) = self.redo_name() else { return };
+        self.bench.playhead.announcer.set_last_action(LastAction::Redone(name));
+        if let Some(state) = self.bench.undo_stack.redo() {
+            self.bench.restore(state);
+        } else if let Some(index) = self.bench.clusters.next() {
+            self.bench.go_to_cluster(index);
+        }
+    }
+
+    /// One undo too many must not leave a puzzle.
+    fn previous_cluster(&self) -> Option<usize> {
+        let attempt = self.example.attempt();
+        if attempt.is_some_and(|attempt| attempt.is_about(self.timeline().recording())) {
+            return None;
+        }
+        self.bench.clusters.previous()
+    }
+}

@@ -1,0 +1,181 @@
+//! No history that the user has made is ever lost, whatever they do next.
+
+use std::ops::Range;
+
+use playground_session::model::network::Preset;
+use playground_session::session::{Action, Recording, Session};
+use playground_session::view::library;
+use playground_text::Lang;
+
+use raft_core::Random;
+
+const MOVES: usize = 60;
+
+/// One thing that the user does.
+#[derive(Clone, Debug)]
+enum Move {
+    Act(Action),
+    /// Plays for this many frames.
+    Watch(u64),
+    /// Rewinds to this many thousandths of the history.
+    Rewind(u64),
+    OpenExample(&'static str),
+    /// Opens the link to a new cluster with this seed.
+    OpenLink(u64),
+}
+
+fn choose(random: &mut Random) -> Move {
+    let server = random.between(1, 3);
+    let action = match random.between(0, 29) {
+        0..=4 => Action::Toggle { server },
+        5..=7 => Action::WriteNext,
+        8 => Action::Partition(Preset::Bridge),
+        9..=11 => return Move::Watch(random.between(1, 12)),
+        12..=15 => return Move::Rewind(random.between(0, 999)),
+        16..=18 => Action::Undo,
+        19 => Action::Redo,
+        20 => Action::ToggleRandomFaults,
+        21 => Action::CycleBranches,
+        22 => Action::SetServers { servers: server + 2 },
+        23 => Action::Reset { seed: server },
+        24 | 25 => return Move::OpenExample(["roles", "next-in-line", "tour"][server as usize - 1]),
+        26 => Action::CloseExample,
+        27 => Action::GoToStop(server as usize - 1),
+        28 => [Action::OpenOutage(None), Action::ResumeFirstSteps][server as usize % 2].clone(),
+        _ => return Move::OpenLink(server),
+    };
+    Move::Act(action)
+}
+
+/// A session, and the history after each of the user's interventions in it.
+struct User {
+    session: Session,
+    made: Vec<Recording>,
+}
+
+impl User {
+    fn after(moves: &[Move]) -> User {
+        let mut user = User {
+            session: Session::opening_result(),
+            made: Vec::new(),
+        };
+        moves.iter().for_each(|next| user.make(next));
+        user
+    }
+
+    fn make(&mut self, next: &Move) {
+        let session = &mut self.session;
+        match next {
+            Move::Act(action) => {
+                let before = session.timeline().recording().clone();
+                session.update(action.clone());
+                if action.is_intervention() && *session.timeline().recording() != before {
+                    self.made.push(session.timeline().recording().clone());
+                }
+            }
+            Move::Watch(frames) => {
+                session.update(Action::SetSlowdown { milli: 1_000 });
+                session.update(Action::Play);
+                (0..*frames).for_each(|_| session.tick(50_000));
+            }
+            Move::Rewind(share) => session.update(Action::SeekTo {
+                us: session.end_us() * share / 1_000,
+            }),
+            Move::OpenExample(id) => {
+                let example = library(Lang::En).find(id).unwrap();
+                session.update(Action::OpenExample { example, stop: 0 });
+            }
+            Move::OpenLink(seed) => {
+                session.open_code(&Session::new(*seed).code()).unwrap();
+            }
+        }
+    }
+
+    /// Every history that closing the example, redo, undo and the list of branches lead to.
+    fn explore(&mut self) -> Vec<Recording> {
+        let session = &mut self.session;
+        let mut found = Vec::new();
+        let mut look = |session: &Session| {
+            let branches = session.timeline().branches().iter();
+            found.extend(branches.map(|branch| branch.recording.clone()));
+            found.push(session.timeline().recording().clone());
+        };
+        look(session);
+        session.update(Action::CloseExample);
+        for action in [Action::Redo, Action::Undo] {
+            for _ in 0..2 * MOVES {
+                look(session);
+                session.update(action.clone());
+            }
+        }
+        found
+    }
+
+    /// A history that the user has made, but can no longer reach.
+    fn lost(mut self) -> Option<Recording> {
+        let found = self.explore();
+        let is_found = |made: &Recording| {
+            found.iter().any(|other| {
+                (&other.config, other.seed) == (&made.config, made.seed) && other.commands.starts_with(&made.commands)
+            })
+        };
+        self.made.into_iter().find(|made| !is_found(made))
+    }
+}
+
+#[test]
+fn nothing_is_lost() {
+    check_histories_stay_reachable(0..2);
+    check_redo_reverts_undo(0..6);
+}
+
+#[test]
+#[ignore = "slow"]
+fn nothing_is_lost_with_many_seeds() {
+    check_histories_stay_reachable(2..40);
+    check_redo_reverts_undo(6..200);
+}
+
+fn check_histories_stay_reachable(seeds: Range<u64>) {
+    for seed in seeds {
+        let mut random = Random::new(seed);
+        let moves: Vec<Move> = (0..MOVES).map(|_| choose(&mut random)).collect();
+        // Exploring changes the session, so each check starts from the beginning.
+        for count in 1..=MOVES {
+            let lost = User::after(&moves[..count]).lost().map(|lost| lost.commands);
+            assert_eq!(lost, None, "seed {seed}, after {:?}", &moves[..count]);
+        }
+    }
+}
+
+fn check_redo_reverts_undo(seeds: Range<u64>) {
+    for seed in seeds {
+        let mut random = Random::new(seed);
+        let mut user = User::after(&[]);
+        for nth in 0..MOVES {
+            user.make(&choose(&mut random));
+            let session = &mut user.session;
+            let mut states = Vec::new();
+            while session.scene().undo.is_some() && states.len() < 4 {
+                states.push((session.recorded(), session.trace_hash()));
+                session.update(Action::Undo);
+            }
+            for state in states.into_iter().rev() {
+                session.update(Action::Redo);
+                let redone = (session.recorded(), session.trace_hash());
+                assert_eq!(redone, state, "seed {seed}, move {nth}");
+            }
+        }
+    }
+}
+
+#[test]
+fn many_branches_and_clusters_displace_none_of_the_users() {
+    let crash = Move::Act(Action::Toggle { server: 2 });
+    let branch = [Move::Watch(4), Move::Rewind(300), crash.clone()];
+    let cluster = [crash, Move::Act(Action::SetServers { servers: 3 }), Move::Watch(3)];
+    for round in [branch, cluster] {
+        let moves: Vec<Move> = round.iter().cycle().take(30 * round.len()).cloned().collect();
+        assert_eq!(User::after(&moves).lost(), None);
+    }
+}
