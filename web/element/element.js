@@ -2,7 +2,7 @@
 //
 // The "playground" is the WebAssembly program behind the element. It starts lazily, and until `ready` resolves, the
 // synchronous methods throw. An element that was removed from the document keeps a `detachedState`: queries read that
-// state, and `runOrQueue` holds commands back until the element is reattached.
+// state, and `runOrQueue` holds commands back until the element is reattached. It does the same while new content loads.
 
 import { checkGroups, checkRule, checkServer, checkText } from "./api/arguments.js";
 import { attributesWith } from "./api/attributes.js";
@@ -86,14 +86,18 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
 
   /** @param {number} server */
   crash(server) {
-    checkServer("crash(server)", server, this.snapshot());
-    this.#lifecycle.runOrQueue((playground) => playground.crash(server));
+    this.#lifecycle.opener.afterLoading(() => {
+      checkServer("crash(server)", server, this.snapshot());
+      this.#lifecycle.runOrQueue((playground) => playground.crash(server));
+    });
   }
 
   /** @param {number} server */
   restart(server) {
-    checkServer("restart(server)", server, this.snapshot());
-    this.#lifecycle.runOrQueue((playground) => playground.restart(server));
+    this.#lifecycle.opener.afterLoading(() => {
+      checkServer("restart(server)", server, this.snapshot());
+      this.#lifecycle.runOrQueue((playground) => playground.restart(server));
+    });
   }
 
   /**
@@ -106,7 +110,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     checkText("key", key, 1, KEY_LENGTH_MAX);
     checkText("value", value, 0, VALUE_LENGTH_MAX);
     this.#lifecycle.runOrQueue((playground) => playground.write(key, value));
-    return leader !== null;
+    return leader !== null && !this.#lifecycle.opener.isLoading;
   }
 
   /**
@@ -114,11 +118,13 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {number[][]} groups
    */
   partition(groups) {
-    const snapshot = this.snapshot();
-    checkGroups(groups, snapshot);
-    // The index of each server's group, or -1 for an isolated server.
-    const groupOfServer = snapshot.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
-    this.#lifecycle.runOrQueue((playground) => playground.partition(Int32Array.from(groupOfServer)));
+    this.#lifecycle.opener.afterLoading(() => {
+      const snapshot = this.snapshot();
+      checkGroups(groups, snapshot);
+      // The index of each server's group, or -1 for an isolated server.
+      const groupOfServer = snapshot.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
+      this.#lifecycle.runOrQueue((playground) => playground.partition(Int32Array.from(groupOfServer)));
+    });
   }
 
   heal() {
@@ -138,7 +144,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
 
   /** Restarts from the state that the attributes describe. */
   reset() {
-    this.#lifecycle.runOrQueue((playground) => this.#lifecycle.opener.reset(playground));
+    this.#lifecycle.runOnceAttached((playground) => this.#lifecycle.opener.reset(playground));
   }
 
   /**
@@ -155,7 +161,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string} condition in the scenario language, such as "S2 is down"
    */
   holds(condition) {
-    return this.ready.then(() => ask(this.#lifecycle, "holds", String(condition)));
+    return this.#lifecycle.whenLoaded().then(() => ask(this.#lifecycle, "holds", String(condition)));
   }
 
   /** The cluster's current state as a plain object. It is unrelated to Raft's log snapshots. */
@@ -187,7 +193,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
 
   /** An SVG image of this moment, including the logs. */
   async toSVG() {
-    await this.ready;
+    await this.#lifecycle.whenLoaded();
     return this.#lifecycle.requirePlayground().svg(/* isSlide */ false);
   }
 

@@ -370,6 +370,10 @@ export class Lifecycle {
   #freeIfDetached() {
     const { element, playground, mount, opener } = this;
     if (element.isConnected || !this.isReady || !playground || !mount || this.isPage) return;
+    if (opener.isLoading) {
+      opener.resetOutcome.then(() => this.#freeIfDetached());
+      return;
+    }
     this.detachedState = this.#saveState(playground);
 
     abortCommands(this);
@@ -450,12 +454,26 @@ export class Lifecycle {
   }
 
   /**
-   * Runs `act` on the playground. Calls on a removed element are queued until it is reattached.
+   * Runs `act` on the playground. Calls are queued while the element is out of the document or its content is loading.
    * @param {(playground: Playground) => void} act
    */
   runOrQueue(act) {
-    if (this.detachedState && !this.playground) this.detachedState.pendingCalls.push(() => this.runOrQueue(act));
+    this.runOnceAttached((playground) => this.opener.afterLoading(() => act(playground)));
+  }
+
+  /**
+   * Like `runOrQueue`, but does not wait for content.
+   * @param {(playground: Playground) => void} act
+   */
+  runOnceAttached(act) {
+    if (this.detachedState && !this.playground) this.detachedState.pendingCalls.push(() => this.runOnceAttached(act));
     else act(this.requirePlayground());
+  }
+
+  /** Resolves once the element is ready and its content has loaded. */
+  async whenLoaded() {
+    await this.element.ready;
+    while (this.opener.isLoading) await this.opener.resetOutcome;
   }
 
   /** Returns the playground. If the element is not ready, this starts it and throws. */

@@ -136,7 +136,14 @@ export class Playground {
   examplesArrived(lang: string, file: Uint8Array | undefined): void;
   /** Gives up the example, trace or recording that is still loading. */
   cancelLoading(): void;
+  isLoading(): boolean;
+  /** Opens a recording and returns whether it is valid. If `mayTakeTime`, a long one opens in the background. */
+  openCode(code: string, mayTakeTime: boolean): boolean;
   openExample(target: Target): void;
+  /** Opens an example or a scenario at once, if it has been loaded before. Returns whether it has. */
+  reopenExample(target: Target): boolean;
+  /** Returns the open trace to where it was opened. Returns whether there is one. */
+  reopenTrace(): boolean;
   /** Plays a scenario as an example. `text` is undefined if the link was corrupt. */
   playScenario(text: string | undefined, target: Target): void;
   openFile(file: ShortFile): void;

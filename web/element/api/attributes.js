@@ -103,10 +103,9 @@ function reopen(instance) {
 
 /** @type {Handler} */
 function goToStep(instance, name, value) {
-  instance.whenReady(async () => {
-    // The step may belong to an example that is still being opened.
-    await instance.opener.resetOutcome;
-    passValue(instance, name, value || "1");
+  instance.whenReady(() => {
+    // Content that is still loading will open at the attribute's step.
+    if (!instance.opener.isLoading) passValue(instance, name, value || "1");
   });
 }
 

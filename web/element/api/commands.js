@@ -74,11 +74,8 @@ export async function runCommands(instance, commandLine) {
 
   for (const [nth, command] of commands.entries()) {
     const isHidden = nth < lastSkip;
-    if (isHidden && command === "--reset") {
-      // Unlike a full reset, rewinding is synchronous.
-      const hasRewound = instance.opener.tryRewind();
-      if (hasRewound) continue;
-    }
+    const replacesContent = /^--(reset|example)\b/.test(command);
+    if (instance.opener.isLoading && !replacesContent) await instance.whenLoaded();
     signal.throwIfAborted();
 
     let result;

@@ -5,7 +5,8 @@
 //
 // Opening takes two steps. This class fetches or unpacks the content and hands it to the playground. The playground
 // later reports the outcome in a notice, for which `notices.js` calls `onSettled` or `abandon`. Requests can overlap,
-// so they are numbered, and content that arrives after a later request is dropped.
+// so they are numbered, and content that arrives after a later request is dropped. `reset` skips both steps for content
+// that it has opened before.
 //
 // The "playground" is the WebAssembly program. Its `change(name, value)` applies an attribute's value and returns
 // whether it could. The "failure table" is a panel that shows how the cluster copes with each outage of its zones.
@@ -50,6 +51,23 @@ export class Opener {
    * @type {((outcome: Outcome) => void) | undefined}
    */
   #resolveReset;
+  /**
+   * The calls that wait for the pending `reset`.
+   * @type {(() => void)[]}
+   */
+  #waitingCalls = [];
+  // The content that the attributes asked for last, as JSON.
+  #requested = "";
+  /**
+   * The latest scenario: the `src` or the text that it came from, and how the playground knows it.
+   * @type {{ source: string, target: import("../web.js").Target } | undefined}
+   */
+  #scenario;
+  /**
+   * The latest trace, if an attribute has asked for it.
+   * @type {{ source: string, hasOpened: boolean } | undefined}
+   */
+  #trace;
   // Whether the link to the latest recording asks for the failure table.
   #opensTable = false;
   /** @type {{ src: string, text: Promise<string> } | undefined} */
@@ -72,9 +90,24 @@ export class Opener {
     return this.#instance.element.isConnected;
   }
 
+  /** Whether the content that the attributes ask for has yet to open. */
+  get isLoading() {
+    return Boolean(this.#resolveReset);
+  }
+
+  /**
+   * Runs a call at once, or else as soon as the content that is loading has opened or failed.
+   * @param {() => void} call
+   */
+  afterLoading(call) {
+    if (this.isLoading) this.#waitingCalls.push(call);
+    else call();
+  }
+
   /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
   openInitialContent() {
     const { element, detachedState, isPage } = this.#instance;
+    this.#requested = JSON.stringify(requestedContent(element));
 
     // An element that was removed from the page and put back reopens what it showed before.
     if (detachedState) {
@@ -103,15 +136,41 @@ export class Opener {
 
     this.resetOutcome = new Promise((resolve) => (this.#resolveReset = resolve));
     const wanted = requestedContent(element);
-    const isOpening = this.#openFirstOf(wanted);
-    if (isOpening) return;
+    const isKnown = JSON.stringify(wanted) === this.#requested;
+    this.#requested = JSON.stringify(wanted);
+    const reopened = isKnown && this.#reopen(playground, wanted);
+    if (reopened) this.onSettled(reopened);
+    else if (!this.#openFirstOf(wanted)) this.#startCluster(playground, wanted.code, isKnown);
+  }
 
-    // Nothing has to be loaded: the cluster starts from a recording or a seed.
-    const code = wanted.code ?? element.getAttribute("state");
+  /**
+   * Returns to the start of content that the playground still has. Returns the content's kind if it has.
+   * @param {import("../web.js").Playground} playground
+   * @param {ReturnType<typeof requestedContent>} wanted
+   */
+  #reopen(playground, { trace, example, src, scenario }) {
+    if (trace) {
+      const isOpen = this.#trace?.source === trace && this.#trace.hasOpened;
+      return isOpen && playground.reopenTrace() ? "trace" : undefined;
+    }
+    const isLatestScenario = this.#scenario?.source === (src || scenario);
+    const target = example ?? (isLatestScenario ? this.#scenario?.target : undefined);
+    return target && playground.reopenExample(target) ? "example" : undefined;
+  }
+
+  /**
+   * Starts the cluster from a recording or a seed.
+   * @param {import("../web.js").Playground} playground
+   * @param {string | undefined} linkedCode
+   * @param {boolean} isKnown Whether the recording has been requested before. Only a new one may open in the background.
+   */
+  #startCluster(playground, linkedCode, isKnown) {
+    const { element } = this.#instance;
+    const code = linkedCode ?? element.getAttribute("state");
     const seed = element.getAttribute("seed") ?? "";
-    const isValid = code ? playground.change("state", code) : playground.change("seed", seed);
+    const isValid = code ? playground.openCode(code, !isKnown) : playground.change("seed", seed);
     if (playsOpening(element) && playground.startOpening()) this.#autoplay();
-    this.onSettled(isValid ? "recording" : undefined);
+    if (!playground.isLoading()) this.onSettled(isValid ? "recording" : undefined);
   }
 
   /** Gives up whatever is still loading, because an API call or a link is about to replace the cluster. */
@@ -125,27 +184,11 @@ export class Opener {
     this.#latestRequest++;
     this.#resolveReset?.("abandoned");
     this.#resolveReset = undefined;
+    if (this.#waitingCalls.splice(0).length > 0) {
+      const warning = "The content was replaced before it had loaded, along with the calls that were waiting for it.";
+      console.warn(`<raft-playground> ${warning}`, this.#instance.element);
+    }
     this.#instance.onContentSettled();
-  }
-
-  /** Like `reset`, but synchronous. Returns false unless the attributes' scenario is still open. */
-  tryRewind() {
-    const { element, playground, mount } = this.#instance;
-    const { src, scenario, example } = requestedContent(element);
-    const asksForScenario = (src || scenario) && !example;
-    const isResetPending = Boolean(this.#resolveReset);
-    if (!asksForScenario || isResetPending) return false;
-
-    // An embedded scenario is shown in the article layout.
-    const showsScenario = Boolean(mount?.querySelector(".article"));
-    if (!showsScenario || !playground) return false;
-
-    const hasRewound = playground.change("step", "1");
-    if (!hasRewound) return false;
-
-    playground.change("highlight", element.getAttribute("highlight") ?? "");
-    this.goToStart();
-    return true;
   }
 
   /**
@@ -153,18 +196,24 @@ export class Opener {
    * @param {Partial<ReturnType<typeof requestedContent>>} wanted
    */
   #openFirstOf({ trace, example, src, scenario }) {
-    if (trace) openTraceUrl(trace, this);
+    if (trace) this.#openTraceSource(trace);
     else if (example) this.openExample(example);
     else if (src) this.#openScript(src);
     else if (scenario) this.openScenario(scenario);
     return Boolean(trace || example || src || scenario);
   }
 
+  /** @param {string} source a URL, or a link that embeds the trace */
+  #openTraceSource(source) {
+    openTraceUrl(source, this);
+    this.#trace = { source, hasOpened: false };
+  }
+
   /** @param {string} src */
   #openScript(src) {
     const isLatest = this.#beginRequest();
     this.fetchScript(src).then(
-      (text) => isLatest() && this.openScenario(text),
+      (text) => isLatest() && this.openScenario(text, src),
       ({ message }) => isLatest() && this.#instance.playground?.notOpened(message),
     );
   }
@@ -202,12 +251,21 @@ export class Opener {
     this.#resolveReset = undefined;
     if (kind) this.goToStart();
     resolveReset(kind ? "opened" : "failed");
+    for (const call of this.#waitingCalls.splice(0)) {
+      try {
+        call();
+      } catch (reason) {
+        // The caller has long returned.
+        this.#instance.dispatch("error", { message: /** @type {Error} */ (reason).message });
+      }
+    }
   }
 
   /** Applies the attributes `speed` and `autoplay` to a trace that has just opened. */
   #startTrace() {
     const { element, playground, detachedState } = this.#instance;
     this.hasTrace = true;
+    if (this.#trace) this.#trace.hasOpened = true;
     const speed = element.getAttribute("speed");
     if (speed) playground?.change("speed", speed);
     // Autoplay is for the trace in the attribute, and does not start over when the element is put back in the page.
@@ -328,7 +386,7 @@ export class Opener {
     this.#opensTable = opensTable;
     this.#instance.whenReady(() => {
       this.cancel();
-      this.#instance.playground?.change("state", code);
+      this.#instance.playground?.openCode(code, /* mayTakeTime */ true);
       this.#openLinkedTable();
     });
   }
@@ -341,14 +399,19 @@ export class Opener {
   /**
    * Opens a scenario. Its ID is its packed text, so that a link can carry it.
    * @param {string} file The script, perhaps with a first line that names the step to open at.
+   * @param {string} source The script's `src`, if it has one.
    */
-  openScenario(file) {
+  openScenario(file, source = file) {
     const { text, step } = parseScenarioFile(file);
     const isLatest = this.#beginRequest();
     // A scenario that is too long for a link has no ID.
     pack(text)
       .catch(() => "")
-      .then((id) => isLatest() && this.#instance.playground?.playScenario(text, { id, step }));
+      .then((id) => {
+        if (!isLatest()) return;
+        this.#scenario = { source, target: { id, step } };
+        this.#instance.playground?.playScenario(text, { id, step });
+      });
   }
 
   /**
@@ -388,6 +451,7 @@ export class Opener {
   /** @param {import("../web.js").TraceSource} source */
   openTrace(source) {
     this.#latestRequest++;
+    this.#trace = undefined;
     addHistoryEntry(this.#instance);
     this.#instance.playground?.readTrace(source);
   }

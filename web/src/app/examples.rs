@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 use playground_session::model::example::Example;
 use playground_session::model::library::Library;
+use playground_session::session::Action;
 use playground_session::view::PlayedExample;
 use playground_text::{Lang, Text};
 
@@ -25,6 +26,8 @@ pub(crate) struct Examples {
     pending: RefCell<Option<(String, Position)>>,
     /// The user's latest scenario, and the language it was played in.
     scenario: Option<(UserScenario, Lang)>,
+    /// What that scenario has given, once it has been played.
+    pub(super) played: Option<Rc<Example>>,
     /// A note about the file being opened, shown once the file has been played.
     pub(crate) file_note: Option<Text>,
 }
@@ -90,6 +93,18 @@ impl Position {
     pub(crate) fn answering(self, question: Option<usize>) -> Position {
         Position { question, ..self }
     }
+
+    /// The actions that open an example at this position.
+    pub(super) fn actions(self, example: Rc<Example>) -> Vec<Action> {
+        let stop = self.stop;
+        let mut actions = vec![Action::OpenExample { example, stop }];
+        if let Some(us) = self.us {
+            actions.extend([Action::Pause, Action::SeekTo { us }]);
+        }
+        actions.extend(self.proof.map(|code| Action::OpenProof(code.into())));
+        actions.extend(self.question.map(Action::ShowAnswer));
+        actions
+    }
 }
 
 impl Examples {
@@ -118,6 +133,13 @@ impl Examples {
 
     pub(crate) fn remember_scenario(&mut self, scenario: UserScenario, lang: Lang) {
         self.scenario = Some((scenario, lang));
+        self.played = None;
+    }
+
+    /// The example with this ID, if it needs neither loading nor playing.
+    pub(crate) fn at_hand(&self, id: &str, lang: Lang) -> Option<Rc<Example>> {
+        let played = self.played.clone().filter(|example| *example.id == *id);
+        played.or_else(|| practice::find(self.library(lang)?, id))
     }
 
     /// The user's scenario with this ID, if it needs to be replayed in another language.

@@ -21,6 +21,7 @@ use yew::prelude::*;
 
 use super::drawing::Pace;
 use super::examples::{self, Loading, Position, UserScenario};
+use super::reader::prefers_reduced_motion;
 use super::{App, Msg, practice, scenarios};
 use crate::ui::Intent;
 
@@ -58,6 +59,10 @@ impl App {
             }
             examples::Msg::Played(played, position) => self.on_scenario_played(ctx, *played, position),
             examples::Msg::Open(id, position) => {
+                // Only the errors in the attributes or the query still apply.
+                if self.alerts.problems != ctx.props().options.problems {
+                    self.alerts.clear_problems();
+                }
                 // Pause the old cluster while the examples load.
                 self.session.get_mut().update(Action::Pause);
                 self.cancel_loading();
@@ -78,6 +83,20 @@ impl App {
         self.refresh(ctx, Pace::Whole);
     }
 
+    /// Opens an example between messages, if it is at hand. Returns whether it is.
+    pub(crate) fn reopen_example(&self, id: &str, position: Position) -> bool {
+        let Some(example) = self.examples.at_hand(id, self.ui.locale.lang) else {
+            return false;
+        };
+        for action in position.actions(example) {
+            self.act(action);
+        }
+        if prefers_reduced_motion() && self.session.borrow().is_playing() {
+            self.act(Action::SkipToStop);
+        }
+        true
+    }
+
     /// Requests the current language's library, unless it has loaded or a download is under way.
     fn request_library(&mut self, ctx: &Context<App>) {
         let lang = self.ui.locale.lang;
@@ -93,6 +112,7 @@ impl App {
             ctx.props().script.notify("warning", &warnings);
         }
         let example = Rc::new(played.example);
+        self.examples.played = Some(Rc::clone(&example));
         let note = self.examples.file_note.take();
         let problems: Rc<[_]> = played.failure.into_iter().chain(note).collect();
         // Reporting an empty list clears the alerts. That must not hide an embed's alert about its invalid attributes.
@@ -151,21 +171,9 @@ impl App {
     }
 }
 
-/// Queues the actions that open an example and go to `position`: a caption, and optionally an exact time, a puzzle
-/// attempt (`proof`) or the answer to a question.
+/// Queues the actions that open an example.
 fn open_example(ctx: &Context<App>, example: Rc<Example>, position: Position) {
-    let stop = position.stop;
-    let mut actions = vec![Action::OpenExample { example, stop }];
-    if let Some(us) = position.us {
-        actions.extend([Action::Pause, Action::SeekTo { us }]);
-    }
-    if let Some(code) = position.proof {
-        actions.push(Action::OpenProof(code.into()));
-    }
-    if let Some(question) = position.question {
-        actions.push(Action::ShowAnswer(question));
-    }
-
+    let actions = position.actions(example);
     let mut messages: Vec<_> = actions.into_iter().map(Intent::Act).map(Msg::User).collect();
     messages.push(Msg::ExampleOpened);
     ctx.link().send_message_batch(messages);

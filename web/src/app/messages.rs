@@ -61,6 +61,8 @@ pub(crate) enum Msg {
     LogsRendered(Rc<Scene>),
     Examples(examples::Msg),
     ExampleOpened,
+    /// The script has started the example or the trace over.
+    Reopened,
     /// The script wants to know when the effects of its earlier calls are in the document.
     ConfirmRender,
     Editor(editor::Msg),
@@ -186,6 +188,7 @@ impl App {
                 // The language may have changed while the example was being played.
                 self.translate_example(ctx);
             }
+            Msg::Reopened => self.panels.tab = Tab::Example,
             Msg::Examples(msg) => self.update_examples(ctx, msg),
             Msg::Editor(msg) => self.update_editor(ctx, msg),
             Msg::OpenFile(file) => spawn_local(files::identify(file, self.job.begin(ctx.link()))),

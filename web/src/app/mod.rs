@@ -354,6 +354,13 @@ impl App {
         self.plays_opening.get()
     }
 
+    /// Returns the open trace to where it was opened. Returns whether there is one.
+    pub(crate) fn rewind_trace(&self) -> bool {
+        let mut trace = self.trace.borrow_mut();
+        trace.iter_mut().for_each(|trace| trace.rewind_trace());
+        trace.is_some()
+    }
+
     /// Must be called before the script seeks.
     fn prepare_to_seek(&self) {
         if self.plays_opening.get() {
@@ -362,7 +369,7 @@ impl App {
     }
 
     /// Whether requested content is still being loaded or replayed.
-    fn is_loading(&self) -> bool {
+    pub(crate) fn is_loading(&self) -> bool {
         self.job.is_running() || self.examples.has_pending()
     }
 

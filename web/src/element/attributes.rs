@@ -23,12 +23,6 @@ impl Playground {
     /// Applies a changed attribute of the element. Returns whether its value is valid.
     pub fn change(&self, name: &str, value: &str) -> bool {
         match name {
-            // These two report their own errors.
-            "state" => {
-                // The value is an encoded history. A long one is replayed in the background.
-                let may_take_time = true;
-                self.open_code(value, may_take_time).is_ok()
-            }
             "step" => self.go_to_stop_number(value),
             _ => match self.apply_attribute(name, value) {
                 Ok(Some(change)) => {

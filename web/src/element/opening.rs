@@ -18,11 +18,17 @@ impl Playground {
     #[wasm_bindgen(js_name = setState)]
     pub fn open(&self, code: &str) -> Result<bool, JsError> {
         let may_take_time = false;
-        self.open_code(code, may_take_time)
+        self.try_open_code(code, may_take_time)
     }
 
-    /// Opens a code and shows any problem with it. If `may_take_time` is set, a long history is replayed as a job.
-    pub(super) fn open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
+    /// Opens a code, and returns whether it is valid. If `may_take_time` is set, a long history is replayed as a job.
+    #[wasm_bindgen(js_name = openCode)]
+    pub fn open_code(&self, code: &str, may_take_time: bool) -> bool {
+        self.try_open_code(code, may_take_time).is_ok()
+    }
+
+    /// Opens a code and shows any problem with it.
+    fn try_open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
         let scope = if may_take_time { self.app.get() } else { None };
         let Some(opened) = self.with_app(|app| app.open(code, scope.as_ref())) else {
             return Ok(false);
@@ -43,6 +49,32 @@ impl Playground {
     #[wasm_bindgen(js_name = openExample)]
     pub fn open_example(&self, target: &Target) {
         self.send(Msg::Examples(examples::Msg::Open(target.id(), target.position())));
+    }
+
+    /// Opens an example or a scenario at once, if it has been loaded before. Returns whether it has.
+    #[wasm_bindgen(js_name = reopenExample)]
+    pub fn reopen_example(&self, target: &Target) -> bool {
+        self.reopen(|app| app.reopen_example(&target.id(), target.position()))
+    }
+
+    /// Returns the open trace to where it was opened. Returns whether there is one.
+    #[wasm_bindgen(js_name = reopenTrace)]
+    pub fn reopen_trace(&self) -> bool {
+        self.reopen(App::rewind_trace)
+    }
+
+    fn reopen(&self, reopen: impl FnOnce(&App) -> bool) -> bool {
+        let has_reopened = self.with_app(reopen) == Some(true);
+        if has_reopened {
+            self.send(Msg::Reopened);
+        }
+        has_reopened
+    }
+
+    /// Whether a long recording or other content is still being opened.
+    #[wasm_bindgen(js_name = isLoading)]
+    pub fn is_loading(&self) -> bool {
+        self.with_app(App::is_loading) == Some(true)
     }
 
     /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.

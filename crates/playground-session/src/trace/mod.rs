@@ -138,11 +138,10 @@ impl Dirty {
 impl Viewer {
     /// Starts at the violation in the first run that has one.
     fn new(name: Rc<str>, runs: Rc<[PreparedRun]>, skipped: Vec<Skipped>) -> Viewer {
-        let first_run = runs.iter().position(|run| run.first_failure().is_some()).unwrap_or(0);
         let mut viewer = Viewer {
             name,
             runs,
-            run_index: first_run,
+            run_index: 0,
             skipped,
             state: State::default(),
             now_us: 0,
@@ -158,7 +157,7 @@ impl Viewer {
             dirty: Dirty::ALL,
             panels_age_us: 0,
         };
-        viewer.open_run(first_run);
+        viewer.rewind_trace();
         viewer
     }
 
@@ -304,6 +303,11 @@ impl Player for Viewer {
             _ => return,
         }
         self.dirty = Dirty::ALL;
+    }
+
+    fn rewind_trace(&mut self) {
+        let first_failing = self.runs.iter().position(|run| run.first_failure().is_some());
+        self.update(Action::OpenRun(first_failing.unwrap_or(0)));
     }
 
     fn tick(&mut self, elapsed_us: u64) {
