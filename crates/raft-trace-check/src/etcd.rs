@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use crate::history::{Members, Message, MessageKind, Role, ServerId};
 use crate::json::{self, JsonValue, Malformed};
 use crate::native::read_servers;
-use crate::statement::{Claim, Statements};
+use crate::statement::{Claim, Format, Statements};
 
 /// Remembers each server's last state, so that only the fields that change are recorded as facts (`Claim`s).
 #[derive(Debug, Default)]
@@ -89,7 +89,7 @@ impl EtcdReader {
         let last = if was_loading { None } else { last };
         add_changes(&fields, last.as_ref(), &current, statements)?;
         self.last.insert(server, current);
-        statements.end_record(at_ns, line, server);
+        statements.end_record(at_ns, line, server, Format::Etcd);
         Ok(true)
     }
 }

@@ -6,7 +6,8 @@
 //!
 //! `reader` parses the lines, `builder` reconstructs the history and `check` checks the guarantees. `cause` finds what
 //! led to a violation, and `mistake` finds the first event that broke a rule of the paper's figure 2. `diagnosis`
-//! combines the two, and `describe` words the result for both the command line and the page.
+//! combines the two, and `describe` words the result for both the command line and the page. `rewrite` writes a
+//! trace anew for a link or a report.
 //!
 //! Other projects should depend on `raft-trace`, which re-exports the stable items. The hidden items are for
 //! our own crates and can change.
@@ -42,6 +43,7 @@ mod problem;
 mod quorum;
 mod quote;
 mod reader;
+mod rewrite;
 mod runs;
 mod statement;
 mod test_notes;
@@ -71,5 +73,6 @@ pub mod internal {
     pub use crate::limits::{Limits, TooLarge};
     pub use crate::mistake::{Reach, Scope, find as find_mistake};
     pub use crate::native::{letters, role as parse_role};
+    pub use crate::problem::without_own_names;
     pub use crate::test_notes::{NO_HINTS, TEST_FAILED, TestFailure, withhold_verdict};
 }

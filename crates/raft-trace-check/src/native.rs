@@ -15,7 +15,7 @@ use crate::history::{Members, Role, ServerId};
 use crate::json::{self, JsonValue, Malformed};
 use crate::log::EntryId;
 use crate::problem::Problem;
-use crate::statement::{Claim, StatedEntries, Statements};
+use crate::statement::{Claim, Format, StatedEntries, Statements};
 use crate::time;
 use messages::{Direction, read_message};
 
@@ -123,7 +123,7 @@ pub(crate) fn read(
 
     problems.extend(fields.other_unit.map(Problem::OtherUnit));
     fields.add_claims(server, statements, problems);
-    statements.end_record(at_ns, line, server);
+    statements.end_record(at_ns, line, server, Format::Native);
     Ok((ParsedLine::Statement(run), len))
 }
 

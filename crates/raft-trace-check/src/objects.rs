@@ -22,6 +22,7 @@ use crate::limits::{Limits, TooLarge};
 use crate::native::{self, ParsedLine};
 use crate::other_logs::{self, OtherLog};
 use crate::problem::{self, Problem, Skipped};
+use crate::rewrite::markers::Marker;
 use crate::runs::RunMarkers;
 use crate::statement::Statements;
 use crate::test_notes::TEST_FAILED;
@@ -76,6 +77,19 @@ struct Origin {
     wrappers: u8,
     /// The time that a logger wrote around it.
     at_ns: Option<i64>,
+    /// Whether the text is the content of a string, whose line feeds are escapes in the file.
+    is_quoted: bool,
+}
+
+impl Origin {
+    /// The origin of what follows this text.
+    fn after(self, text: &[u8]) -> Origin {
+        let lines = if self.is_quoted { 0 } else { line_feeds(text) };
+        Origin {
+            line: self.line.saturating_add(lines),
+            ..self
+        }
+    }
 }
 
 impl Objects {
@@ -162,7 +176,7 @@ impl Objects {
                 self.lose_event(origin.line);
             }
             origin.at_ns = time::logged(&text[at..start]).or(origin.at_ns);
-            origin.line = origin.line.saturating_add(line_feeds(&text[lines_counted_to..start]));
+            origin = origin.after(&text[lines_counted_to..start]);
             lines_counted_to = start;
 
             let len = self.read_or_skip_object(&text[start..], origin, &mut has_tried_torn)?;
@@ -228,6 +242,7 @@ impl Objects {
     fn read_quoted(&mut self, mut text: &[u8], mut origin: Origin) -> Result<bool, TooLarge> {
         let mut has_events = false;
         origin.wrappers += 1;
+        origin.is_quoted = true;
         while origin.wrappers <= WRAPPERS_MAX
             && let Some(start) = find(text, br#""{\""#)
         {
@@ -333,14 +348,36 @@ impl Objects {
         Ok(())
     }
 
-    /// Reads an object that names no server: as an etcd event, or else as a wrapper around events.
+    /// Reads an object that names no server: as a rewritten trace's marker, an etcd event, or a wrapper around events.
     fn read_foreign(&mut self, text: &[u8], origin: Origin) -> Result<(), ObjectError> {
+        if let Some(marker) = Marker::read(text) {
+            self.apply_marker(marker);
+            return Ok(());
+        }
         let is_read = self.read_etcd(text, origin)?.is_some() || self.read_wrapped(text, origin)?;
         if !is_read {
             let problem = field_aliases::find(text).map_or(Problem::Lacks("server"), Problem::OtherNames);
             self.skip_text(text, problem, origin.line);
         }
         Ok(())
+    }
+
+    fn apply_marker(&mut self, marker: Marker) {
+        let record = self.statements.records.len();
+        match marker {
+            Marker::Begin(name) => self.marks.begin(record, &name),
+            Marker::Resume(run) => self.marks.switch_to(record, run),
+            Marker::Skipped {
+                skipped,
+                first_unread_line,
+            } => {
+                // The marker ends its file, and its list includes whatever has been skipped again.
+                self.skipped = skipped;
+                if let Some(line) = first_unread_line {
+                    self.lose_event(line);
+                }
+            }
+        }
     }
 
     /// Reads an etcd event and returns its length, or `None` if the object is in another format.
@@ -381,10 +418,10 @@ impl Objects {
             };
             if may_contain_trace(inner) && origin.wrappers < WRAPPERS_MAX && within_limits.is_ok() {
                 has_events = true;
-                let line = origin.line.saturating_add(line_feeds(&text[..offset]));
-                let wrappers = origin.wrappers + 1;
-                let at_ns = origin.at_ns;
-                within_limits = self.read_text(inner.trim_ascii(), Origin { line, wrappers, at_ns });
+                let mut inner_origin = origin.after(&text[..offset]);
+                inner_origin.wrappers += 1;
+                inner_origin.is_quoted |= matches!(value, JsonValue::Text(_));
+                within_limits = self.read_text(inner.trim_ascii(), inner_origin);
             }
         })?;
         within_limits.map_err(ObjectError::TooLarge)?;

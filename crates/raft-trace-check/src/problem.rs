@@ -1,9 +1,13 @@
 //! The reasons why a line of a trace cannot be read, and a count of the affected lines for the report.
 
+use crate::field_aliases;
+
 /// How many lines are listed for each kind of problem.
 const LISTED_LINES_MAX: usize = 5;
 /// How many kinds of problems are distinguished. A file in another format can have any number of unknown fields.
-const PROBLEMS_MAX: usize = 50;
+pub(crate) const PROBLEMS_MAX: usize = 50;
+/// Stands for the name of an unknown field.
+const ANY_FIELD: &str = "…";
 
 /// Why a line, or a part of it, was not read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -69,7 +73,7 @@ pub(crate) fn record(known: &mut Vec<Skipped>, problem: Problem, line: u32) {
     let is_new = known.iter().all(|skipped| skipped.problem != problem);
     let must_merge = is_new && known.len() >= PROBLEMS_MAX;
     let problem = match problem {
-        Problem::UnknownField(_) if must_merge => Problem::UnknownField("…".to_string()),
+        Problem::UnknownField(_) if must_merge => Problem::UnknownField(ANY_FIELD.to_string()),
         Problem::OtherNames(_) if must_merge => Problem::Lacks("server"),
         _ => problem,
     };
@@ -88,4 +92,25 @@ pub(crate) fn record(known: &mut Vec<Skipped>, problem: Problem, line: u32) {
             lines: vec![line],
         }),
     }
+}
+
+/// The same problems for a link or a report, without the names of the program's own fields, which can be secrets. A
+/// well-known name for one of our fields, such as `votedFor`, is kept.
+#[must_use]
+pub fn without_own_names(skipped: &[Skipped]) -> Vec<Skipped> {
+    let mut nameless = Vec::new();
+    for mut lines in skipped.iter().cloned() {
+        lines.problem = match lines.problem {
+            Problem::UnknownField(name) if field_aliases::resolve(&name).is_none() => {
+                Problem::UnknownField(ANY_FIELD.to_string())
+            }
+            Problem::OtherNames(_) => Problem::Lacks("server"),
+            problem => problem,
+        };
+        // A logger adds several fields to the same lines.
+        if !nameless.contains(&lines) {
+            nameless.push(lines);
+        }
+    }
+    nameless
 }

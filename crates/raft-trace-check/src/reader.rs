@@ -20,7 +20,8 @@ use crate::objects::Objects;
 use crate::order;
 use crate::other_logs::OtherLog;
 use crate::problem::{Problem, Skipped};
-use crate::runs::{self, RunLines};
+use crate::rewrite::Contents;
+use crate::runs::{self, RunLines, RunMarkers};
 use crate::statement::Statements;
 use crate::unread;
 
@@ -160,13 +161,14 @@ impl Reader {
             skipped.retain(|lines| lines.problem == Problem::NotJson);
         }
 
-        let mut unbuilt_runs = runs::split(&statements, self.objects.marks);
+        let mut unbuilt_runs = runs::split(&statements, &self.objects.marks);
         if unbuilt_runs.len() > self.limits.runs {
             return Err(TooLarge::Runs { max: self.limits.runs });
         }
         unbuilt_runs.reverse();
         Ok(Loading {
             statements,
+            marks: self.objects.marks,
             unbuilt_runs,
             other_log,
             trace: Trace {
@@ -205,6 +207,7 @@ fn recognized_other_log(objects: &Objects) -> Option<OtherLog> {
 #[derive(Debug)]
 pub struct Loading {
     statements: Statements,
+    marks: RunMarkers,
     /// The runs that remain to be built, in reverse order.
     unbuilt_runs: Vec<RunLines>,
     /// The run that is being built.
@@ -223,6 +226,7 @@ impl Loading {
     fn empty() -> Loading {
         Loading {
             statements: Statements::default(),
+            marks: RunMarkers::default(),
             unbuilt_runs: Vec::new(),
             current: None,
             events_built: 0,
@@ -301,6 +305,24 @@ impl Loading {
     #[must_use]
     pub fn too_large(&self) -> Option<TooLarge> {
         self.too_large
+    }
+
+    /// The trace for a link or a report, written anew from what was read. `None` if the file was refused, or if the
+    /// text would be longer than `bytes_max`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rewrite(&self, bytes_max: usize) -> Option<String> {
+        if self.too_large.is_some() {
+            return None;
+        }
+        let contents = Contents {
+            statements: &self.statements,
+            marks: &self.marks,
+            skipped: &self.trace.skipped,
+            first_unread_line: self.trace.first_unread_line,
+            lines: self.trace.lines,
+        };
+        contents.rewrite(bytes_max)
     }
 
     /// The runs that are complete.

@@ -43,10 +43,10 @@ struct MarkedRun {
 }
 
 /// From `record` until the next switch, the records belong to `run`.
-#[derive(Debug)]
-struct RunSwitch {
-    record: usize,
-    run: usize,
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct RunSwitch {
+    pub(crate) record: usize,
+    pub(crate) run: usize,
 }
 
 impl RunMarkers {
@@ -75,10 +75,24 @@ impl RunMarkers {
     /// Continues the last run of this name, or begins it.
     pub(crate) fn resume(&mut self, record: usize, name: &str) {
         match self.find_by_name(name) {
-            Some(run) if self.current() == Some(run) => (),
-            Some(run) => self.switches.push(RunSwitch { record, run }),
+            Some(run) => self.switch_to(record, run),
             None => self.begin(record, name),
         }
+    }
+
+    /// Continues the run with this index, if there is one.
+    pub(crate) fn switch_to(&mut self, record: usize, run: usize) {
+        if run < self.runs.len() && self.current() != Some(run) {
+            self.switches.push(RunSwitch { record, run });
+        }
+    }
+
+    pub(crate) fn switches(&self) -> &[RunSwitch] {
+        &self.switches
+    }
+
+    pub(crate) fn name(&self, run: usize) -> &str {
+        &self.runs[run].name
     }
 
     pub(crate) fn end(&mut self, name: &str) {
@@ -102,7 +116,8 @@ impl RunMarkers {
 }
 
 /// Assigns each record to a run, by the markers or else by guessing. Leaves out the records of killed servers.
-pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, .. }: RunMarkers) -> Vec<RunLines> {
+pub(crate) fn split(statements: &Statements, marks: &RunMarkers) -> Vec<RunLines> {
+    let mut switches = marks.switches.clone();
     let records = &statements.records;
     // Look for killed instances only if the runs are sequential: interleaved tests have live servers of the same name.
     let is_from_killed = if switches.is_sorted_by_key(|switch| switch.run) {
@@ -113,8 +128,8 @@ pub(crate) fn split(statements: &Statements, RunMarkers { runs, mut switches, ..
 
     // The first part holds the records before the first run marker.
     let mut parts = vec![RunLines::default()];
-    parts.extend(runs.into_iter().map(|MarkedRun { name, .. }| RunLines {
-        name: Some(name),
+    parts.extend(marks.runs.iter().map(|run| RunLines {
+        name: Some(run.name.clone()),
         ..RunLines::default()
     }));
     if switches.is_empty() {

@@ -27,6 +27,14 @@ pub(crate) struct Record {
     pub(crate) server: ServerId,
     /// Where the line's facts end in [`Statements::facts`].
     pub(crate) facts_end: u32,
+    pub(crate) format: Format,
+}
+
+/// The format in which a line was written.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Format {
+    Native,
+    Etcd,
 }
 
 /// One fact that a line states about a server.
@@ -89,6 +97,8 @@ pub(crate) struct ReportedMessage {
     pub(crate) message: Message,
     /// Matches the line that sends the message with the line that receives it.
     pub(crate) key: u64,
+    /// Whether the key comes from the trace's own ID for the message, and not from its content.
+    pub(crate) has_id: bool,
     /// The entries, if the line lists them rather than counting them.
     pub(crate) entries: Option<StatedEntries>,
 }
@@ -147,12 +157,13 @@ impl Statements {
     }
 
     /// Adds a record that owns all facts that were pushed since the previous record.
-    pub(crate) fn end_record(&mut self, at_ns: i64, line: u32, server: ServerId) {
+    pub(crate) fn end_record(&mut self, at_ns: i64, line: u32, server: ServerId, format: Format) {
         self.records.push(Record {
             at_ns,
             line,
             server,
             facts_end: self.facts.len() as u32,
+            format,
         });
     }
 
@@ -276,6 +287,7 @@ impl Statements {
         self.messages.push(ReportedMessage {
             message,
             key: hasher.finish(),
+            has_id: id.is_some(),
             entries,
         });
         self.messages.len() as u32 - 1

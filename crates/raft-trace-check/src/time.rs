@@ -26,6 +26,13 @@ pub(crate) fn in_any_unit(value: &JsonValue<'_>) -> Option<(i64, &'static str)> 
         .find_map(|(unit_ns, unit)| Some((read(value, unit_ns)?, unit)))
 }
 
+/// Writes a time as a decimal number of seconds, without rounding it.
+pub(crate) fn in_seconds(at_ns: i64) -> String {
+    let sign = if at_ns < 0 { "-" } else { "" };
+    let digits = format!("{sign}{}.{:09}", (at_ns / NS_PER_S).abs(), (at_ns % NS_PER_S).abs());
+    digits.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
 /// The date, or else the time of day, that a logger has written anywhere before the JSON.
 pub(crate) fn logged(before: &[u8]) -> Option<i64> {
     let full_date = possible_starts(before, "yyyy-mm-dd hh".len()).find_map(parse_date);
@@ -139,6 +146,13 @@ mod tests {
             ("", NS_PER_S, None),
         ] {
             assert_eq!(read(&JsonValue::Number(digits), unit_ns), expected, "{digits}");
+        }
+    }
+
+    #[test]
+    fn written_seconds_are_read_back_exactly() {
+        for at_ns in [0, 1, -1, 10 * NS_PER_S, -1_500_000_000, i64::MAX, -i64::MAX] {
+            assert_eq!(in_any_unit(&JsonValue::Number(&in_seconds(at_ns))), Some((at_ns, "s")));
         }
     }
 

@@ -21,7 +21,7 @@ use std::process::ExitCode;
 
 use clap::ArgMatches;
 use raft_trace::{Report, Trace, link};
-use raft_trace_check::internal::Limits;
+use raft_trace_check::internal::{Limits, without_own_names};
 use raft_trace_text::{files as texts, language};
 
 use self::console::{cannot_read, file_name, note, say};
@@ -70,13 +70,14 @@ fn check(file: &Path) -> CommandResult {
 /// `raft-trace FILE --html OUT`.
 fn check_with_report(file: &Path, flags: &ArgMatches) -> CommandResult {
     let html = HtmlReport::from_flags(flags, file)?;
-    let (bytes, trace) = read_whole(file)?;
-    let report = raft_trace::report(&trace);
-    let code = print_verdict(&trace, &report);
+    let (bytes, mut trace) = read_whole(file)?;
+    let code = print_verdict(&trace, &raft_trace::report(&trace));
     if let Some(html) = html
         && !trace.runs.is_empty()
     {
-        say(&html.write(&file_name(file), &report.text, &bytes)?);
+        // The report's text must not name the fields that its trace leaves out.
+        trace.skipped = without_own_names(&trace.skipped);
+        say(&html.write(&file_name(file), &raft_trace::report(&trace).text, &bytes)?);
     }
     Ok(code)
 }

@@ -97,6 +97,38 @@ fn a_report_holds_a_trace_that_is_too_long_for_a_link() {
 }
 
 #[test]
+fn links_and_reports_leave_out_what_was_not_read() {
+    let folder = folder("secrets");
+    let other_output = "postgres://user:SECRET@db\n{\"SECRET\":{\"node\":1}}\n";
+    let own_field = r#"{"t":2,"server":"S1","SECRET":"SECRET"}"#;
+    fs::write(
+        folder.join("trace"),
+        format!("{other_output}{}{own_field}", two_leaders("S2")),
+    )
+    .unwrap();
+
+    let link = expect(&folder, "link trace", exit::SUCCESS, "#trace=");
+    // The terminal still names the unknown field.
+    expect(
+        &folder,
+        "trace --html out.html --page-file page.html",
+        exit::FINDING,
+        "SECRET",
+    );
+    let report = fs::read_to_string(folder.join("out.html")).unwrap();
+
+    assert!(
+        report.contains("Two leaders in term 1") && !report.contains("SECRET"),
+        "{report}"
+    );
+    for text in [link, report] {
+        let (_, rest) = text.split_once("#trace=").unwrap();
+        let trace = crate::links::unpack(rest.split(['"', '\n']).next().unwrap());
+        assert!(trace.contains("S2") && !trace.contains("SECRET"), "{trace}");
+    }
+}
+
+#[test]
 fn a_report_shows_markup_as_text() {
     let folder = folder("markup");
     fs::write(folder.join("a&b"), two_leaders("</pre><i>{code}")).unwrap();

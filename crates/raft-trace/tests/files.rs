@@ -14,18 +14,21 @@ fn scenario(name: &str) -> Scenario {
     included::named(name).expect("an included scenario").scenario()
 }
 
-fn trace_of(scenario: &Scenario) -> String {
+pub(crate) fn trace_of(scenario: &Scenario) -> String {
     let play = scenario.play();
     let mut text = String::new();
     play.recording.write_trace(play.end, |_, lines| text += lines);
     text
 }
 
+/// Reads a trace, and checks that its link opens the same one.
 pub(crate) fn read(bytes: &[u8]) -> Trace {
     let mut reader = Reader::default();
     // In chunks, because a chunk can end anywhere.
     bytes.chunks(1_000).for_each(|piece| reader.push(piece));
-    reader.finish()
+    let trace = reader.finish();
+    crate::links::check_link(bytes, &trace);
+    trace
 }
 
 /// The guarantees that the trace's runs violate.
@@ -71,7 +74,7 @@ fn a_truncated_gzip_file_is_still_read() {
 }
 
 /// Encodes the text with a byte order mark.
-fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+pub(crate) fn utf16(text: &str, to_bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
     let marked = format!("\u{feff}{text}");
     marked.encode_utf16().flat_map(to_bytes).collect()
 }

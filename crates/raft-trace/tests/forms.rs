@@ -19,6 +19,7 @@ fn read(bytes: impl AsRef<[u8]>) -> Trace {
         report(&trace).text,
         report(&raft_trace::read(bytes.as_ref()).unwrap()).text
     );
+    crate::links::check_link(bytes.as_ref(), &trace);
     trace
 }
 
@@ -252,6 +253,8 @@ fn empty_standard_input_points_to_the_help() {
 fn quoted_and_nested_events() {
     check_votes_in_lines(format!("level=INFO msg={VOTE_B:?}\nlevel=INFO msg={VOTE_C:?}"), [1, 2]);
     check_votes_in_lines(format!("[{VOTE_B:?},{VOTE_C:?}]"), [1, 1]);
+    // A line feed in a string is no line of the file.
+    check_votes_in_lines(format!("{{\"log\":{:?}}}", format!("{VOTE_B}\n{VOTE_C}")), [1, 1]);
     check_votes_in_lines(format!(r#"{{"run":"x","events":[{VOTE_B},{VOTE_C}]}}"#), [1, 1]);
 }
 

@@ -10,6 +10,7 @@ mod files;
 mod forms;
 mod helpers;
 mod limits;
+mod links;
 mod log_mistakes;
 mod public_paths;
 mod recorded;

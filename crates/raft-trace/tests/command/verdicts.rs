@@ -5,20 +5,24 @@ use std::fs;
 use super::{expect, folder, two_leaders};
 use crate::exit;
 use crate::limits::gzip;
+use crate::links::linked_text;
 
 const ELECTION: &str = r#"{"t":0.1,"server":"S1","role":"candidate","term":1,"vote":"S1"}
 {"t":0.2,"server":"S1","role":"leader"}
 "#;
 const LATER: &str = r#"{"t":0.9,"server":"S1","log":[1],"commit":0}"#;
 
-/// Checks a correct trace with each of these as its third line, and also as its last.
+/// Checks a correct trace with each of these as its third line, and also as its last. The trace in its link must
+/// get the same verdict.
 fn expect_with_each_line(name: &str, lines: &[&str], code: i32, expected: &str) {
     let folder = folder(name);
     for line in lines {
         for text in [format!("{ELECTION}{line}\n{LATER}\n"), format!("{ELECTION}{line}")] {
             println!("{text}");
-            fs::write(folder.join("trace"), text).unwrap();
-            expect(&folder, "trace", code, expected);
+            for trace in [linked_text(text.as_bytes()), text] {
+                fs::write(folder.join("trace"), trace).unwrap();
+                expect(&folder, "trace", code, expected);
+            }
         }
     }
 }
