@@ -206,8 +206,11 @@ export interface TraceSource {
   next(): Promise<Uint8Array | undefined>;
   /** Stops reading, even if bytes remain. */
   stop(): Promise<unknown>;
-  /** Called once the file has been recognized as a trace and will be shown. */
-  accept(): Promise<void>;
+  /**
+   * Called once the file has been recognized as a trace and will be shown. `textForLink` is the trace with only what
+   * was read, or undefined if it is too long for a link.
+   */
+  accept(textForLink: string | undefined): Promise<void>;
 }
 
 /** A file whose type the program has to detect. */

@@ -2,12 +2,13 @@
 //
 // A trace can be huge, so the WebAssembly program pulls it in chunks from a `TraceSource`. The element's `Opener` hands
 // that source to the program, and remembers the trace's URL and its "code": the trace as text that fits into a link.
+// The code is made from the text that the program has written anew, never from the file, which can hold secrets.
 
 import { originOf } from "./link-parser.js";
 
 /** @typedef {import("./opener.js").Opener} Opener */
 
-// A file larger than this can only be opened as a trace, and is never packed into a link.
+// A file larger than this can only be opened as a trace.
 export const SHORT_FILE_BYTES_MAX = 2_000_000;
 
 // A trace in a link is gzipped and base64url-encoded. `crates/raft-trace-check/src/link.rs` uses the same format and
@@ -79,8 +80,7 @@ export function forgetClosedTrace(opener) {
 }
 
 /**
- * Wraps a stream so that the program can read it in chunks. A short trace's chunks are also kept, so that it can be
- * packed into a link once the program has accepted it.
+ * Wraps a stream so that the program can read it in chunks.
  * @param {string} name
  * @param {Opener} opener
  * @param {() => Promise<{ stream: ReadableStream<Uint8Array<ArrayBuffer>>, size?: number }>} open
@@ -90,9 +90,6 @@ export function forgetClosedTrace(opener) {
 function traceSource(name, opener, open, url = "") {
   /** @type {ReadableStreamDefaultReader<Uint8Array<ArrayBuffer>> | undefined} */
   let reader;
-  /** @type {Uint8Array<ArrayBuffer>[]} */
-  const keptChunks = [];
-  let bytesRead = 0;
   return {
     name,
     async open() {
@@ -100,18 +97,12 @@ function traceSource(name, opener, open, url = "") {
       reader = stream.getReader();
       return size;
     },
-    async next() {
-      const chunk = (await reader?.read())?.value;
-      bytesRead += chunk?.length ?? 0;
-      if (chunk && bytesRead <= SHORT_FILE_BYTES_MAX) keptChunks.push(chunk);
-      return chunk;
-    },
+    next: async () => (await reader?.read())?.value,
     stop: async () => reader?.cancel(),
     // Compress in advance: Safari only allows copying during a click, which leaves no time to await anything.
-    async accept() {
-      const hasAllChunks = bytesRead <= SHORT_FILE_BYTES_MAX;
+    async accept(textForLink) {
       // An empty code means that the trace cannot be put into a link.
-      opener.traceCode = hasAllChunks ? await packTrace(new Blob(keptChunks)).catch(() => "") : "";
+      opener.traceCode = textForLink ? await packTrace(textForLink).catch(() => "") : "";
       opener.traceUrl = url;
     },
   };
@@ -119,13 +110,10 @@ function traceSource(name, opener, open, url = "") {
 
 /**
  * Encodes a trace for a link. Returns an empty string if it is too long.
- * @param {Blob} trace
+ * @param {string} trace
  */
 async function packTrace(trace) {
-  // Every gzip file starts with the same two bytes.
-  const [first, second] = new Uint8Array(await trace.slice(0, 2).arrayBuffer());
-  const isGzipped = first === 0x1f && second === 0x8b;
-  const packed = isGzipped ? trace.stream() : trace.stream().pipeThrough(new CompressionStream("gzip"));
+  const packed = new Blob([trace]).stream().pipeThrough(new CompressionStream("gzip"));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
 
   // Base64 needs four characters for three bytes.

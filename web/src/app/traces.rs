@@ -16,15 +16,21 @@ use super::job::JobRunner;
 /// The browser delivers megabytes at a time. A piece of this size takes about a millisecond to parse.
 const PIECE_BYTES: usize = 16_384;
 
+struct OpenedTrace {
+    player: Box<dyn Player>,
+    /// `None` if the trace is too long for a link.
+    text_for_link: Option<String>,
+}
+
 /// Reads a `TraceSource` created by `traces.js`.
 pub(super) async fn read(source: JsValue, mut runner: JobRunner<Msg>) {
     let outcome = parse_chunks(&source, &mut runner).await;
     // Aborts the download if it is still running.
     let _ = call(&source, "stop").await;
     match outcome {
-        Ok(Some(player)) => {
-            let _ = call(&source, "accept").await;
-            runner.finish(Msg::TraceOpened(player));
+        Ok(Some(opened)) => {
+            let _ = call_with(&source, "accept", &opened.text_for_link.into()).await;
+            runner.finish(Msg::TraceOpened(opened.player));
         }
         Ok(None) => {}
         Err(problem) => runner.finish(Msg::Failed(problem)),
@@ -32,7 +38,7 @@ pub(super) async fn read(source: JsValue, mut runner: JobRunner<Msg>) {
 }
 
 /// Returns `Ok(None)` if the job is cancelled.
-async fn parse_chunks(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<Option<Box<dyn Player>>, Text> {
+async fn parse_chunks(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<Option<OpenedTrace>, Text> {
     let get = |name: &str| Reflect::get(source, &name.into()).unwrap_or_default();
     let name = get("name").as_string().unwrap_or_default();
     let problem = |why: JsValue| {
@@ -67,11 +73,18 @@ async fn parse_chunks(source: &JsValue, runner: &mut JobRunner<Msg>) -> Result<O
             return Ok(None);
         }
     }
-    Ok(Some(Box::new(opening.finish()?)))
+    Ok(Some(OpenedTrace {
+        text_for_link: opening.take_text_for_link(),
+        player: Box::new(opening.finish()?),
+    }))
 }
 
 /// Calls a method of the source and awaits its result.
 async fn call(source: &JsValue, method: &str) -> Result<JsValue, JsValue> {
+    call_with(source, method, &JsValue::UNDEFINED).await
+}
+
+async fn call_with(source: &JsValue, method: &str, argument: &JsValue) -> Result<JsValue, JsValue> {
     let method: Function = Reflect::get(source, &method.into())?.dyn_into()?;
-    JsFuture::from(Promise::resolve(&method.call0(source)?)).await
+    JsFuture::from(Promise::resolve(&method.call1(source, argument)?)).await
 }

@@ -18,6 +18,9 @@ use super::{PreparedRun, Viewer};
 const EVENTS_PER_STEP: usize = 500;
 /// How much of the progress of "reading" is the file's bytes. The rest is building the history.
 const BYTES_PERCENT: u64 = 60;
+/// A trace beyond these limits is not rewritten, because it would take time and still not fit in a link.
+const LINKED_EVENTS_MAX: usize = 16_000;
+const LINKED_BYTES_MAX: usize = 2_000_000;
 
 /// A trace that is being opened.
 pub struct Opening {
@@ -30,6 +33,7 @@ pub struct Opening {
     skipped: Vec<Skipped>,
     /// Advice for the user if the file turns out to be another kind of log.
     hint: Option<Text>,
+    text_for_link: Option<String>,
 }
 
 enum OpeningPhase {
@@ -65,6 +69,7 @@ impl Opening {
             runs: Vec::new(),
             skipped: Vec::new(),
             hint: None,
+            text_for_link: None,
         })
     }
 
@@ -120,6 +125,10 @@ impl Opening {
         }
 
         self.hint = loading.hint();
+        let (_, events) = loading.progress();
+        if events <= LINKED_EVENTS_MAX {
+            self.text_for_link = loading.rewrite(LINKED_BYTES_MAX);
+        }
         let trace = loading.finish();
         self.skipped = trace.skipped;
         let mut waiting = trace.runs;
@@ -143,6 +152,12 @@ impl Opening {
             self.runs.push(check.finish(self.runs.len() as u64 + 1));
         }
         OpeningPhase::Checking(checks)
+    }
+
+    /// The trace as a link carries it: written anew, with only what was read. `None` if it is too long for a link. Call
+    /// this once `advance` has returned false.
+    pub fn take_text_for_link(&mut self) -> Option<String> {
+        self.text_for_link.take()
     }
 
     /// Completes the analysis and returns the viewer. Fails if the trace exceeds a limit or has no events.
