@@ -1,4 +1,4 @@
-//! Removes everything from a puzzle that could give its solution away, so that it can be set as homework.
+//! Removes the solution from a puzzle's text: for a link, or together with all other help, for homework.
 
 use playground_text::ServerNames;
 
@@ -9,7 +9,11 @@ use crate::setting::reserve_line;
 use crate::{Block, Scenario, ScriptAction};
 
 /// The headings that students may see. Any other heading is secret.
-const PUBLIC_HEADINGS: &[&str] = &["title", "标题", "標題", "text", "description", "说明", "說明"];
+const PUBLIC_HEADINGS: &[&str] = &["title", "标题", "標題", "text", "description", "说明", "說明", "names"];
+/// The help that the page offers while the puzzle is being solved, and afterwards.
+const HELP_HEADINGS: &[&str] = &["hint", "提示", "learned", "收获", "收穫"];
+/// The headings that say how to draw the cluster.
+const LOOK_HEADINGS: &[&str] = &["show", "layers", "hide", "lifelines", "labels"];
 
 /// The text of a puzzle without the blocks after its task, and without its hint, lesson, idea, questions, keywords and
 /// comments. The result has the same start and goals, so it accepts the same solutions. `None` if the text is not a
@@ -17,25 +21,41 @@ const PUBLIC_HEADINGS: &[&str] = &["title", "标题", "標題", "text", "descrip
 pub fn without_solution(text: &str) -> Option<String> {
     let scenario = Scenario::parse_without_suggestions(text, ServerNames::default()).ok()?;
     scenario.puzzle.as_ref()?;
-    let mut homework = public_lines(without_byte_order_mark(text), &scenario)?;
+    cut(text, &scenario, ServerNames::default(), PUBLIC_HEADINGS)
+}
 
-    // A script without a version is retried with each snapshot retention until its solution works. The homework has no
+/// The text of a puzzle as someone who solves it on the page sees it. Unlike [`without_solution`], this keeps the hint,
+/// the lesson and the look. `None` if the text is not a valid puzzle with a solution.
+///
+/// If the puzzle has no names for its servers, it can use these `names`.
+pub fn unsolved(text: &str, names: ServerNames) -> Option<String> {
+    let scenario = Scenario::parse_without_suggestions(text, names).ok()?;
+    scenario.puzzle.as_ref()?.line?;
+    let headings = [PUBLIC_HEADINGS, HELP_HEADINGS, LOOK_HEADINGS].concat();
+    cut(text, &scenario, names, &headings)
+}
+
+/// The puzzle up to its task, with only these `headings`.
+fn cut(text: &str, scenario: &Scenario, names: ServerNames, headings: &[&str]) -> Option<String> {
+    let mut public = public_lines(without_byte_order_mark(text), scenario, names, headings)?;
+
+    // A script without a version is retried with each snapshot retention until its solution works. The result has no
     // solution to try, so it must state the retention in a `manual snapshot reserve:` line.
     let retention = scenario.play_as_written().recording.config.manual_retention;
     if retention != scenario.config.manual_retention {
-        homework = format!("{}\n{homework}", reserve_line(retention));
+        public = format!("{}\n{public}", reserve_line(retention));
     }
-    Some(homework)
+    Some(public)
 }
 
 /// Copies the lines that students may see. Each is parsed again, because only the parser knows where a comment begins.
-fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
+fn public_lines(text: &str, scenario: &Scenario, names: ServerNames, headings: &[&str]) -> Option<String> {
     // If nothing follows the task, the text is read to its end.
     let solution_line = line_after_task(scenario).unwrap_or(usize::MAX);
     let (_, task) = scenario.script.iter().flat_map(Block::captions).next()?;
     let has_choices = !task.choices.is_empty();
 
-    let mut parser = Parser::new(text);
+    let mut parser = Parser::with_names(text, names);
     let mut public = String::new();
     // A blank line is only kept if a line follows it.
     let mut pending_blank_line = "";
@@ -52,7 +72,7 @@ fn public_lines(text: &str, scenario: &Scenario) -> Option<String> {
 
         // An indented line is as secret as the heading above it.
         if !parser.is_indented(written) {
-            is_secret = begins_secret(source.line());
+            is_secret = begins_secret(source.line(), headings);
         }
         // Choices need the caption that answers them, which belongs to the solution.
         let is_omitted = is_secret || (has_choices && begins_with(source.line(), "choice"));
@@ -85,9 +105,9 @@ fn line_after_task(scenario: &Scenario) -> Option<usize> {
     None
 }
 
-fn begins_secret(line: Line<'_>) -> bool {
+fn begins_secret(line: Line<'_>, public_headings: &[&str]) -> bool {
     let mut secret = heading_names()
-        .filter(|name| !PUBLIC_HEADINGS.contains(name))
+        .filter(|name| !public_headings.contains(name))
         .chain(["idea"]);
     secret.any(|name| begins_with(line, name))
 }

@@ -121,14 +121,20 @@ impl Parser {
         }
     }
 
+    /// Like [`Parser::new`]. If the text has no names of its own, its instructions can use these.
+    pub(crate) fn with_names(text: &str, names: ServerNames) -> Parser {
+        let mut parser = Parser::new(text);
+        parser.names = parser.names.or(names);
+        parser
+    }
+
     /// The parser for a text after it has read these lines, which can differ from the text's own.
     pub(crate) fn parse_lines<'a>(
         text: &str,
         names: ServerNames,
         lines: impl Iterator<Item = &'a str>,
     ) -> Result<Parser, ParseError> {
-        let mut parser = Parser::new(text);
-        parser.names = parser.names.or(names);
+        let mut parser = Parser::with_names(text, names);
         for (number, written) in (1..).zip(lines) {
             let source = parser.prepare_line(number, written);
             parser.parse_line(&source).map_err(|error| source.cause_of(error))?;

@@ -1,8 +1,9 @@
 //! *Homework* is a puzzle without its solution, hints and comments. It must reveal none of them, and must judge every
 //! attempt like the original puzzle.
 
+use playground_text::ServerNames;
 use raft_core::Rule;
-use raft_scenario::{FailureKind, Judge, LocalizedText, Play, Scenario, Verdict, included, without_solution};
+use raft_scenario::{FailureKind, Judge, LocalizedText, Play, Scenario, Verdict, included, unsolved, without_solution};
 use raft_sim::{Command, Moment, NodeId};
 
 const MY_PUZZLE: &str = include_str!("data/my-puzzle.raft");
@@ -209,4 +210,34 @@ fn a_puzzle_without_a_solution_must_end_with_its_task() {
         assert_eq!(error.line, line, "{error}");
         assert!(error.to_string().contains(message), "{error}");
     }
+}
+
+#[test]
+fn an_unsolved_puzzle_keeps_its_help_and_makes_the_same_homework() {
+    let names = ServerNames::default();
+    for text in puzzles() {
+        let shared = unsolved(text, names).unwrap();
+        let [scenario, original] = [&*shared, text].map(|text| Scenario::parse(text).unwrap());
+        let [play, solved] = [&scenario, &original].map(Scenario::play);
+        assert_eq!(play.failures, [], "{shared}");
+        assert_eq!(play.stops[0], solved.stops[0], "{shared}");
+        assert_eq!(&play.recording, judge_for(&solved).start(), "{shared}");
+
+        let [puzzle, original] = [scenario, original].map(|scenario| scenario.puzzle.unwrap());
+        assert_eq!((puzzle.line, puzzle.idea.goals.len()), (None, 0));
+        assert_eq!((puzzle.hint, puzzle.learned), (original.hint, original.learned));
+        assert_eq!(without_solution(&shared), without_solution(text));
+        assert_eq!(unsolved(&shared, names), None);
+    }
+}
+
+#[test]
+fn a_puzzle_can_name_its_servers_without_its_solution() {
+    let task = "标题: 停机\n目标: 东京 is down\n提示: 点一下\nmay: crash\nthen: say: 让它停下。\n";
+    let solution = "solution: # SECRET\n+1 ms: crash 东京\n";
+    // The names come from the page, or from the script.
+    let names = ServerNames::new(&["东京", "大阪"]);
+    assert_eq!(unsolved(&format!("{task}{solution}"), names).as_deref(), Some(task));
+    let homework = without_solution(&format!("names: 东京, 大阪\n{task}{solution}")).unwrap();
+    assert!(Scenario::parse(&homework).is_ok(), "{homework}");
 }
