@@ -23,6 +23,9 @@ export function completions(textBeforeCursor: string): [replaces: number, option
 /** A puzzle's text without its solution and hint; undefined if the text is not a puzzle. */
 export function withoutSolution(text: string): string | undefined;
 
+/** A link's fragment without the solution of any custom puzzle. `names` are the servers' names, with commas. */
+export function withoutScriptedSolutions(fragment: string, names: string): string;
+
 /** Grades links by their fragments, without the `#`. */
 export class Grader {
   constructor(lang: string, examples: Uint8Array);
@@ -241,7 +244,7 @@ export type Notice =
   // The first frame has been drawn, or the language has changed.
   | ["shown" | "lang", { lang: string; title: string }]
   | ["texts" | "examples", string]
-  | ["share", [kind: string, example: string]]
+  | ["share", [kind: string, detail: string, keepsSolution: boolean]]
   // Content that loads asynchronously has opened. An example is already in the document.
   | ["opened", "example" | "trace" | "recording"]
   // A slow, cancellable operation has started.

@@ -26,6 +26,9 @@ crate::texts! {
     has_solution =
         "The lesson’s link and file include a puzzle’s solution. “Copy as homework” leaves it out, but anyone can look up the solutions of built-in puzzles.",
         "教案的链接和文件里含有谜题的解法；“复制为作业”则不含，但内置谜题的解法人人都能查看。";
+    leaves_out_solution =
+        "The link opens custom puzzles without their solutions. The file includes them.",
+        "链接里的自编谜题不含解法，保存的文件则含有解法。";
     clear = "Remove all", "清空";
     removed = "Removed.", "已删除。";
     undo = "Undo", "撤销";

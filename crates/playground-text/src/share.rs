@@ -8,6 +8,8 @@ crate::texts! {
     link = "Copy a link to this moment", "复制此刻的链接";
     link_hint = "opens this exact moment", "打开后看到的与现在完全相同";
     link_has_solution = "includes the solution", "含解法，不要发给学生";
+    link_without_solution = "opens the puzzle, without its solution", "打开谜题，不含解法";
+    include_solution = "Include the author’s solution in links", "在链接中包含作者的解法";
     homework_hint = "without the solution or hint", "不含解法和提示";
     draw_figure = "Draw a figure for your docs", "为文档绘制插图";
     edit = "Edit as a script", "编辑脚本";
@@ -39,7 +41,7 @@ crate::texts! {
     copied_long(length) = "Copied, but the link is {length} characters long, and some apps truncate long links. A file is safer.",
         "已复制，但链接有 {length} 个字符，有些软件会截断长链接。用文件更稳妥。";
     trace_link = "Copy a link to this trace", "复制这份事件记录的链接";
-    trace_link_hint = "the link contains the whole trace", "整份记录都在链接里";
+    trace_link_hint = "only the events, without the file’s other text", "只含事件，不含文件里的其他内容";
     needs_file = "This trace is too long for a link. Send the file instead.", "这份事件记录太长，链接里放不下，请直接发送文件。";
     // Clips and strips.
     a_cluster = "A Raft cluster", "一个 Raft 集群";

@@ -12,6 +12,11 @@ const TRAP_NAMES = ["RuntimeError", "RangeError", "InternalError"];
 /** @type {Promise<Web> | undefined} */
 let program;
 /**
+ * The program, for callers that cannot wait. It is set before any element starts.
+ * @type {Web}
+ */
+export let loadedProgram;
+/**
  * The cause, if the program has crashed. Nothing starts after that.
  * @type {string | undefined}
  */
@@ -53,6 +58,7 @@ async function instantiateProgram() {
   web.onRender(beforeRender);
   web.onPanic(stopProgram);
   watchForTraps(web);
+  loadedProgram = web;
   return web;
 }
 

@@ -5,7 +5,7 @@
 // `opener.example` names the open example and its position, as in `split-vote&step=2`. It is empty if none is open.
 
 import { targetKind } from "../opening/link-parser.js";
-import { describeEmbedding, fragmentLink, traceLink } from "./links.js";
+import { describeEmbedding, fragmentLink, subjectOf, traceLink, withoutSolutions } from "./links.js";
 import { loadScript } from "../loading/loader.js";
 import { loadProgram } from "../loading/program.js";
 import { sourceOf } from "./save.js";
@@ -25,18 +25,22 @@ const dialogs = new WeakMap();
  * @param {Lifecycle} instance
  * @param {"clip" | "strip" | "figure"} kind
  * @param {boolean} wasPlaying Whether to resume when the dialog closes.
+ * @param {boolean} keepsSolution Whether links and code have a custom puzzle's solution.
  */
-export async function openClipDialog(instance, kind, wasPlaying) {
+export async function openClipDialog(instance, kind, wasPlaying, keepsSolution) {
   const { element, opener } = instance;
-  // The dialog links to a moment by its URL fragment. A trace's moments have none, so it links to the whole trace.
-  const linkTo = (/** @type {string} */ fragment) => (fragment ? fragmentLink(fragment) : traceLink(opener));
+  const linkTo = (/** @type {string} */ fragment) => {
+    // The dialog links to a moment by its URL fragment. A trace's moments have none, so it links to the whole trace.
+    if (!fragment) return traceLink(opener);
+    return fragmentLink(keepsSolution ? fragment : withoutSolutions(element, fragment));
+  };
   await withTool(instance, "dialog.clip", async (dialogElement, playground) => {
     const { ClipDialog } = await loadScript("clip.js");
     if (!dialogs.has(dialogElement)) dialogs.set(dialogElement, new ClipDialog(dialogElement));
     const dialog = dialogs.get(dialogElement);
 
     // A figure is offered as an HTML element and, if possible, as an image.
-    const figure = kind === "figure" ? await embeddingOf(instance) : undefined;
+    const figure = kind === "figure" ? await embeddingOf(instance, keepsSolution) : undefined;
     const image = figure && (await imageOf(instance, figure));
     // Whether the page is served from the playground's own folder.
     const isInFolder = Boolean(dialogElement.closest(".in-folder"));
@@ -49,15 +53,18 @@ export async function openClipDialog(instance, kind, wasPlaying) {
  * Describes the element that embeds the current content. An example is embedded at its current step, with its script
  * if it is not built in. Any other cluster is embedded at the current moment.
  * @param {Lifecycle} instance
+ * @param {boolean} keepsSolution
  */
-export async function embeddingOf({ element, opener }) {
-  const [id] = opener.example.split("&");
-  const isPuzzle = id !== "" && targetKind(opener.example) === "puzzle";
+export async function embeddingOf({ element, opener }, keepsSolution) {
+  const subject = subjectOf(element, opener.example, keepsSolution);
+  const [id] = subject.example.split("&");
+  const isPuzzle = id !== "" && targetKind(subject.example) === "puzzle";
   const { example, nowUs } = element.snapshot();
   // Only an example has steps. The time before its first caption belongs to step 1.
   const hasSteps = id !== "" && !isPuzzle;
   const step = hasSteps && example?.step ? example.step : 1;
-  const embedded = { ...describeEmbedding(element, hasSteps ? `${id}&step=${step}` : id), nowUs, step, isPuzzle };
+  const start = { ...subject, example: hasSteps ? `${id}&step=${step}` : id };
+  const embedded = { ...describeEmbedding(element, start), nowUs, step, isPuzzle };
 
   // A teacher's task cannot be spelled out in attributes, so its link is embedded unchanged.
   if (!id || embedded.hasTask) return { ...embedded, script: undefined };
@@ -65,7 +72,7 @@ export async function embeddingOf({ element, opener }) {
 
   // Spell out the example in readable attributes. An inline script takes the place of the ID.
   const attributes = Object.entries(embedded.attributes).filter(([name]) => name !== "example" && name !== "puzzle");
-  if (!script) attributes.unshift([targetKind(opener.example), id]);
+  if (!script) attributes.unshift([targetKind(subject.example), id]);
   if (hasSteps) attributes.push(["step", String(step)]);
   return { ...embedded, attributes: Object.fromEntries(attributes), script };
 }

@@ -7,13 +7,25 @@
 //     PAGE?names=east#v1.…              a recording, optionally with the servers' names
 //     PAGE?trace=URL, PAGE#trace=…      a trace, which is another Raft implementation's event log
 //
+// A custom puzzle's ID is its whole script. Unless `keepsSolution` is set, a link has the ID of the same puzzle without
+// the author's solution.
+//
 // The "failure table" shows which outages a cluster survives. A link opens it with the flag `failure-table`.
 
 import { figureNumber, folderFromMeta, queryOptions } from "../opening/address.js";
 import { originOf, targetKind } from "../opening/link-parser.js";
 import { folder } from "../loading/loader.js";
+import { loadedProgram } from "../loading/program.js";
 
 /** @typedef {import("../element.js").RaftPlayground} Element */
+
+/**
+ * What a link opens.
+ * @typedef {object} Subject
+ * @property {string} example
+ * @property {string} task The suffix that keeps a homework task and the student's name attached, however the cluster
+ *   has changed.
+ */
 
 // `cargo xtask package --page` replaces this with a URL, and `cargo xtask site` with the single-file build's path.
 const CONFIGURED_PAGE = "<page>";
@@ -30,29 +42,52 @@ export function pageAddress() {
 const hostPageAddress = () => location.href.split("#")[0];
 
 /**
+ * What a link to `example` opens. Without the solution, a step of that solution becomes the puzzle's start.
+ * @param {Element} element
+ * @param {string} example
+ * @param {boolean} keepsSolution
+ * @returns {Subject}
+ */
+export function subjectOf(element, example, keepsSolution) {
+  const task = element.snapshot().task ?? "";
+  if (keepsSolution) return { example, task };
+
+  const target = example && withoutSolutions(element, `${targetKind(example)}=${example}`);
+  return { example: target.slice(target.indexOf("=") + 1), task: task && withoutSolutions(element, task) };
+}
+
+/**
+ * A link's fragment, or its task's suffix, without the solution of any custom puzzle.
+ * @type {(element: Element, fragment: string) => string}
+ */
+export const withoutSolutions = (element, fragment) =>
+  loadedProgram.withoutScriptedSolutions(fragment, element.snapshot().names.join(", "));
+
+/**
  * The link to whatever an element shows: its trace, or else its cluster.
  * @param {import("../lifecycle.js").Lifecycle} instance
  * @param {string} example
  */
-export function currentLink({ element, opener, detachedState }, example) {
+export function currentLink({ element, opener, detachedState }, example, keepsSolution = false) {
   // An element that has been removed from the document keeps its trace in `detachedState`.
-  return opener.hasTrace || detachedState?.trace ? traceLink(opener) : clusterLink(element, example);
+  if (opener.hasTrace || detachedState?.trace) return traceLink(opener);
+  return clusterLink(element, subjectOf(element, example, keepsSolution));
 }
 
 /**
  * The link to the example, or else to the cluster's current moment. If the site has no full playground, the link
  * points to this element on the host page.
  * @param {Element} element
- * @param {string} example
+ * @param {Subject} subject
  * @param {boolean} opensTable Whether the link opens the failure table.
  */
-export function clusterLink(element, example, opensTable = showsFailureTable(element)) {
+export function clusterLink(element, subject, opensTable = showsFailureTable(element)) {
   const page = pageAddress();
-  if (!page) return `${hostPageAddress()}${fragmentOf(element, example)}&figure=${figureNumber(element)}`;
+  if (!page) return `${hostPageAddress()}${fragmentOf(element, subject)}&figure=${figureNumber(element)}`;
 
-  const names = namesOption("?", serverNames(element, example));
-  const table = !example && opensTable ? "&failure-table" : "";
-  return page + names + fragmentOf(element, example) + table;
+  const names = namesOption("?", serverNames(element, subject.example));
+  const table = !subject.example && opensTable ? "&failure-table" : "";
+  return page + names + fragmentOf(element, subject) + table;
 }
 
 /**
@@ -78,18 +113,12 @@ export const embeddedTraceLink = ({ traceCode }) => (traceCode ? fragmentLink(`t
 /**
  * The part of a link from `#` on: the example, the puzzle or the encoded recording, followed by any homework task.
  * @param {Element} element
- * @param {string} example
+ * @param {Subject} subject
  */
-function fragmentOf(element, example) {
+function fragmentOf(element, { example, task }) {
   const target = example ? `${targetKind(example)}=${example}` : element.getState();
-  return `#${target}${taskSuffix(element)}`;
+  return `#${target}${task}`;
 }
-
-/**
- * The link suffix that keeps a homework task and the student's name attached, however the cluster has changed.
- * @param {Element} element
- */
-const taskSuffix = (element) => element.snapshot().task ?? "";
 
 /** @param {string} fragment what the page should open, such as a lesson and its first moment */
 export const fragmentLink = (fragment) => `${pageAddress() ?? hostPageAddress()}#${fragment}`;
@@ -100,7 +129,8 @@ export const fragmentLink = (fragment) => `${pageAddress() ?? hostPageAddress()}
  * @param {string} options The cluster's options, as an unescaped query string. Empty if only a recording can hold them.
  */
 function tableLink(element, options) {
-  return pageAddress() && options ? `${pageAddress()}?${encodeURI(options)}` : clusterLink(element, "");
+  if (pageAddress() && options) return `${pageAddress()}?${encodeURI(options)}`;
+  return clusterLink(element, subjectOf(element, "", false));
 }
 
 /**
@@ -141,15 +171,16 @@ function frameHeight(element, layout) {
 /**
  * The HTML of an iframe that shows the element's content.
  * @param {Element} element
- * @param {string} example
+ * @param {Subject} subject
  * @param {Record<string, string>} attributes Further attributes of the element in the frame.
  */
-function iframeHtml(element, example, attributes) {
+function iframeHtml(element, subject, attributes) {
+  const { example } = subject;
   const height = frameHeight(element, "failure-table" in attributes ? "failure-table" : targetKind(example));
   const names = namesOption("&", serverNames(element, example));
   const options = `?${new URLSearchParams({ lang: element.snapshot().lang, ...attributes })}${names}`;
   const page = isOneFile ? pageAddress() : new URL("embed.html", pageAddress());
-  const address = escapeAmpersands(`${page}${options}${fragmentOf(element, example)}`);
+  const address = escapeAmpersands(`${page}${options}${fragmentOf(element, subject)}`);
   const size = `width="100%" height="${height}"`;
   // A frame from another origin can copy links and enter full screen only if its parent allows that.
   const behavior = 'allow="clipboard-write; fullscreen" loading="lazy"';
@@ -159,35 +190,37 @@ function iframeHtml(element, example, attributes) {
 /**
  * What the dialog for figures needs in order to embed an element's content in another page.
  * @param {Element} element
- * @param {string} example The open example or puzzle, if the cluster is still that example's.
+ * @param {Subject} subject Its example is the open one, if the cluster is still that example's.
  */
-export function describeEmbedding(element, example) {
+export function describeEmbedding(element, subject) {
+  const { example, task } = subject;
   /** @type {Record<string, string>} */
-  const attributes = example
-    ? { [targetKind(example)]: example + taskSuffix(element) }
-    : { state: element.getState() + taskSuffix(element) };
+  const attributes = example ? { [targetKind(example)]: example + task } : { state: element.getState() + task };
   const names = serverNames(element, example);
   if (names) attributes.names = names;
 
   return {
     scriptAddress: new URL("raft-playground.js", pageAddress()).href,
     attributes,
-    hasTask: Boolean(taskSuffix(element)),
-    link: clusterLink(element, example, false),
+    hasTask: Boolean(task),
+    link: clusterLink(element, subject, false),
     // The failure table can be embedded only while it is open.
-    linkWithTable: showsFailureTable(element) ? clusterLink(element, example, true) : undefined,
-    frame: isOneFile ? iframeHtml.bind(undefined, element, example) : undefined,
+    linkWithTable: showsFailureTable(element) ? clusterLink(element, subject, true) : undefined,
+    frame: isOneFile ? iframeHtml.bind(undefined, element, subject) : undefined,
   };
 }
 
 /**
  * Builds the text that each item of the Share menu copies. `detail` is the example for `link` and `frame`, the
  * cluster's options for `table`, and the lesson's fragment for `lesson`.
- * @type {Record<string, (element: Element, detail: string) => string>}
+ * @type {Record<string, (element: Element, detail: string, keepsSolution: boolean) => string>}
  */
 export const SHARED_TEXTS = {
-  link: clusterLink,
+  link: (element, example, keepsSolution) => clusterLink(element, subjectOf(element, example, keepsSolution)),
   table: tableLink,
   lesson: (_, lesson) => fragmentLink(lesson),
-  frame: (element, example) => iframeHtml(element, example, showsFailureTable(element) ? { "failure-table": "" } : {}),
+  frame(element, example, keepsSolution) {
+    const subject = subjectOf(element, example, keepsSolution);
+    return iframeHtml(element, subject, showsFailureTable(element) ? { "failure-table": "" } : {});
+  },
 };

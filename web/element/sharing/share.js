@@ -13,6 +13,7 @@ import {
   embeddedTraceLink,
   fragmentLink,
   pageAddress,
+  subjectOf,
   traceLink,
 } from "./links.js";
 import { save, sourceOf } from "./save.js";
@@ -31,20 +32,23 @@ import { copyLater, homeworkLink } from "../full-page/teaching.js";
  * @param {Lifecycle} instance
  * @param {string} kind
  * @param {string} detail
+ * @param {boolean} keepsSolution Whether links to a custom puzzle have the author's solution.
  */
-export async function share(instance, kind, detail) {
-  if (kind in SHARED_TEXTS) await copyText(instance, kind, detail);
+export async function share(instance, kind, detail, keepsSolution) {
+  if (kind in SHARED_TEXTS) await copyText(instance, kind, detail, keepsSolution);
   else if (kind === "homework") await copyHomework(instance, detail);
-  else await openOrSave(instance, kind, detail);
+  else await openOrSave(instance, kind, detail, keepsSolution);
 }
 
 /**
  * Copies one of the `SHARED_TEXTS`. While a trace is open, the link leads to that trace instead of the cluster.
  * @type {typeof share}
  */
-async function copyText({ element, playground, opener }, kind, detail) {
+async function copyText({ element, playground, opener }, kind, detail, keepsSolution) {
   const isTrace = kind === "link" && opener.hasTrace;
-  const text = isTrace ? embeddedTraceLink(opener) || traceLink(opener) : SHARED_TEXTS[kind](element, detail);
+  const text = isTrace
+    ? embeddedTraceLink(opener) || traceLink(opener)
+    : SHARED_TEXTS[kind](element, detail, keepsSolution);
   if (!text) {
     // The trace is too long for a link.
     playground?.shared("", 0);
@@ -78,7 +82,7 @@ async function copyHomework({ playground }, puzzle) {
  * Closes the menu, and then opens a dialog, a tab or a file, or saves a file.
  * @type {typeof share}
  */
-async function openOrSave(instance, kind, detail) {
+async function openOrSave(instance, kind, detail, keepsSolution) {
   const { element, mount, opener } = instance;
   // The menu only stays open to confirm a copy.
   mount?.querySelectorAll(":popover-open").forEach((menu) => /** @type {HTMLElement} */ (menu).hidePopover());
@@ -86,14 +90,14 @@ async function openOrSave(instance, kind, detail) {
   switch (kind) {
     case "clip":
     case "strip":
-      await openClipDialog(instance, kind, detail === "playing");
+      await openClipDialog(instance, kind, detail === "playing", keepsSolution);
       break;
     case "element":
-      await openClipDialog(instance, "figure", detail === "playing");
+      await openClipDialog(instance, "figure", detail === "playing", keepsSolution);
       break;
     case "full":
       // Continue on the full page, in a new tab.
-      open(currentLink(instance, detail) || pageAddress(), "_blank", "noopener");
+      open(currentLink(instance, detail, keepsSolution) || pageAddress(), "_blank", "noopener");
       break;
     case "open":
       pickAndOpenFile(opener);
@@ -102,7 +106,7 @@ async function openOrSave(instance, kind, detail) {
       await save(instance, kind, fragmentLink(detail), detail);
       break;
     case "save":
-      await save(instance, kind, clusterLink(element, detail), detail);
+      await save(instance, kind, clusterLink(element, subjectOf(element, detail, keepsSolution)), detail);
       break;
     default:
       // The other files, such as a picture or a trace, need no link.

@@ -77,7 +77,14 @@ impl App {
             }
 
             // Sharing it.
-            LessonIntent::CopyLink => share_lesson(ctx, "lesson", &classroom.own_lesson),
+            LessonIntent::CopyLink if classroom.includes_solutions => {
+                share_lesson(ctx, "lesson", &classroom.own_lesson);
+            }
+            LessonIntent::CopyLink => {
+                let lesson = classroom.own_lesson.without_scripted_solutions(self.ui.locale.names);
+                share_lesson(ctx, "lesson", &lesson);
+            }
+            LessonIntent::ToggleSolutions => classroom.includes_solutions = !classroom.includes_solutions,
             LessonIntent::CopyHomework(nth) => {
                 let library = self.examples.library(lang).map(|library| &**library);
                 share_lesson(ctx, "lesson", &classroom.own_lesson.homework(nth, library)?);
@@ -308,6 +315,8 @@ fn lesson_position(classroom: &Classroom) -> Option<(usize, bool)> {
 /// Asks the element's JavaScript to copy the lesson's link (command `lesson`) or to save it (`lesson-file`).
 fn share_lesson(ctx: &Context<App>, command: &str, lesson: &Lesson) {
     if let Some(link) = lesson.link() {
-        ctx.props().script.notify("share", &[command, link.as_str()]);
+        // The caller has already left out whatever the link must not have.
+        let keeps_solution = true;
+        ctx.props().script.notify("share", &(command, link, keeps_solution));
     }
 }

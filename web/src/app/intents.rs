@@ -60,7 +60,12 @@ impl App {
                 self.refresh(ctx, Pace::Whole);
             }
             Intent::OpenLegend => self.fill_legend(),
-            Intent::Share(kind) => self.share(ctx, kind),
+            Intent::Share(kind) => self.share(ctx, kind, self.keeps_solution(kind)),
+            Intent::HandIn => {
+                let keeps_solution = false;
+                self.share(ctx, "link", keeps_solution);
+            }
+            Intent::ToggleSharedSolution => self.panels.toggle_shared_solution(&self.drawing.scene),
             // A trace cannot be partitioned.
             Intent::Draw(_) if self.drawing.scene.trace.is_some() => return false,
             // The user is drawing a partition line across the ring.
@@ -159,9 +164,21 @@ impl App {
         legend::add(&mut self.panels.legend_signs, &self.drawing.scene, &latest);
     }
 
+    /// Whether the links that the command `kind` makes have a custom puzzle's solution.
+    fn keeps_solution(&self, kind: &str) -> bool {
+        let is_ticked = self.panels.includes_solution(&self.drawing.scene);
+        match kind {
+            // A file keeps everything.
+            "save" => true,
+            // The reader goes on in another tab, and can still watch the solution there unless the link has moves.
+            "full" => is_ticked.is_some(),
+            _ => is_ticked == Some(true),
+        }
+    }
+
     /// Asks the script to run the command `kind` of `share.js`, such as "link" or "svg". Each command takes one string,
     /// whose meaning depends on the command.
-    fn share(&mut self, ctx: &Context<App>, kind: &str) {
+    fn share(&mut self, ctx: &Context<App>, kind: &str, keeps_solution: bool) {
         let content = match kind {
             // The text of the trace file.
             "trace" => {
@@ -186,7 +203,7 @@ impl App {
                 }
             }
         };
-        ctx.props().script.notify("share", &[kind, &content]);
+        ctx.props().script.notify("share", &(kind, content, keeps_solution));
     }
 
     /// Returns from a trace to the simulated cluster.

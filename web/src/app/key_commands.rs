@@ -18,7 +18,7 @@ pub(super) enum Focus {
     Link(u64, u64),
     /// A log entry's button in the log table.
     Entry,
-    /// A button or a hyperlink, which handles Enter and Space itself.
+    /// A button, a hyperlink or a checkbox, which handles Enter and Space itself.
     Button,
     /// A slider or a scrollable list, which handles the arrow keys itself, but not Space.
     Slider,
@@ -141,7 +141,7 @@ pub(super) fn focus_of(target: &Element) -> Focus {
     let inside = |selector| dom::is_inside(target, selector);
     if inside(".entry") {
         Focus::Entry
-    } else if inside("button, a, summary") {
+    } else if inside("button, a, summary, [type=checkbox]") {
         Focus::Button
     } else if inside("input, [role=slider], .scroller") {
         Focus::Slider

@@ -35,7 +35,7 @@ use crate::ring::shapes::node_of;
 use crate::ui::{dom, translation};
 
 pub use figure::{Figure, script_with_heading, script_without_idle_lines};
-pub use teaching::{Grader, completions, without_solution};
+pub use teaching::{Grader, completions, without_scripted_solutions, without_solution};
 
 /// Listed in the error message for an invalid command.
 const SAMPLE_COMMANDS: &str = "--play --seek=520ms --crash=2 --crash-leader --partition=1,2/3,4,5 --heal --write=x=1";

@@ -57,6 +57,12 @@ pub fn without_solution(text: &str) -> Option<String> {
     view::without_solution(text)
 }
 
+/// Removes the solution of any custom puzzle from a link's fragment. `names` are the servers' names, with commas.
+#[wasm_bindgen(js_name = withoutScriptedSolutions)]
+pub fn without_scripted_solutions(fragment: &str, names: &str) -> String {
+    lesson::without_scripted_solutions(fragment, view::parse_names(names).unwrap_or_default())
+}
+
 /// Grades the links that students hand in, given their URL fragments.
 #[wasm_bindgen]
 pub struct Grader(lesson::Grader);

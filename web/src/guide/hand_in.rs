@@ -102,7 +102,7 @@ pub(crate) fn form((hand_in, share_status, ui): &(HandIn, ShareStatus, Ui)) -> H
                 />
             </label>
             <p>{ hint.text(ui.locale) }</p>
-            <button class="primary" disabled={lacks_name} onclick={ui.click(Intent::Share("link"))}>
+            <button class="primary" disabled={lacks_name} onclick={ui.click(Intent::HandIn)}>
                 { words::confirm_hand_in().text(ui.locale) }
             </button>
             <div class="shared" role="status">{ share::status_message(share_status, ui) }</div>

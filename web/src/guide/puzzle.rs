@@ -232,7 +232,7 @@ fn buttons_when_solved(props: &Props) -> Vec<Html> {
     buttons.push(if props.is_collected {
         hand_in::opening_button(None, &words::copy_solution(), ui)
     } else {
-        button(None, &words::copy_solution(), Intent::Share("link"), ui)
+        button(None, &words::copy_solution(), Intent::HandIn, ui)
     });
     buttons.push(button(None, &words::start_again(), RESTART, ui));
     buttons

@@ -13,6 +13,7 @@ use yew::prelude::*;
 
 use crate::menus::controls::POINTER;
 use crate::menus::share::{self, ShareStatus};
+use crate::menus::solution_box;
 use crate::ui::lesson_intent::{LessonIntent, LessonSource};
 use crate::ui::{Intent, Ui, dom, popover};
 
@@ -23,6 +24,8 @@ pub(crate) struct Props {
     /// The most recently taught lesson, and how far it got.
     pub(crate) last_taught: Option<LessonProgress>,
     pub(crate) can_undo: bool,
+    /// Whether the box for custom puzzles' solutions is ticked.
+    pub(crate) includes_solutions: bool,
     pub(crate) problem: Option<Text>,
     pub(crate) share_status: ShareStatus,
     pub(crate) library: Option<Rc<Library>>,
@@ -93,9 +96,7 @@ fn menu(props: &Props, own_lesson: &Lesson) -> Html {
                 { button(ui, None, &words::save(), LessonIntent::Save) }
                 { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
             </div>
-            <p class="hint" hidden={!own_lesson.has_solution(props.library.as_deref())}>
-                { words::has_solution().text(ui.locale) }
-            </p>
+            { solutions(props, own_lesson) }
             <div class="shared lesson-status" role="status">{ status_line(props) }</div>
             { other_lessons(props) }
             <div class="ways">
@@ -103,6 +104,27 @@ fn menu(props: &Props, own_lesson: &Lesson) -> Html {
                 { tool_button(ui, &practice::class(), Intent::OpenClass) }
             </div>
         </div>
+    }
+}
+
+/// The box for custom puzzles' solutions if the lesson has any, and a note on what its link and file give away.
+fn solutions(props: &Props, own_lesson: &Lesson) -> Html {
+    let ui = &props.ui;
+    let has_box = own_lesson.has_scripted_solution(ui.locale.names);
+    let note = if (has_box && props.includes_solutions) || own_lesson.shows_solution(props.library.as_deref()) {
+        Some(words::has_solution())
+    } else {
+        has_box.then(words::leaves_out_solution)
+    };
+    html! {
+        <>
+            if has_box {
+                { solution_box::view(props.includes_solutions, LessonIntent::ToggleSolutions.into(), ui) }
+            }
+            if let Some(note) = note {
+                <p class="hint">{ note.text(ui.locale) }</p>
+            }
+        </>
     }
 }
 

@@ -15,6 +15,7 @@ pub(crate) mod rule_off;
 pub(crate) mod rules;
 pub(crate) mod settings_panel;
 pub(crate) mod share;
+mod solution_box;
 mod switch;
 pub(crate) mod zone_bar;
 pub(crate) mod zone_editor;

@@ -5,9 +5,12 @@
 
 use std::rc::Rc;
 
+use playground_session::model::Scene;
+use playground_session::model::practice::{Attempt, AttemptResult};
 use playground_text::{Text, lesson, share as words};
 use yew::prelude::*;
 
+use super::solution_box;
 use crate::ui::{Intent, Ui};
 
 /// Some mail and chat programs cut longer links.
@@ -23,6 +26,10 @@ pub(crate) struct Props {
     pub(crate) has_secrets: bool,
     /// Whether links to this moment contain a puzzle's solution: in its script, or as the reader's moves.
     pub(crate) link_has_solution: bool,
+    /// Unlike a link, a file always has the whole script.
+    pub(crate) file_has_solution: bool,
+    /// Whether the box for the author's solution is ticked. `None` if there is no [`optional_solution`].
+    pub(crate) includes_solution: Option<bool>,
     pub(crate) ui: Ui,
 }
 
@@ -36,6 +43,16 @@ pub(crate) enum ShareStatus {
     },
     /// The browser refused to copy this text. An empty text means that the open trace is too long for a link.
     NotCopied(Rc<str>),
+}
+
+/// The ID of the open puzzle, if it is a custom one whose solution the sender may put into a link. A link to an attempt
+/// never has that solution.
+pub(crate) fn optional_solution(scene: &Scene) -> Option<&Rc<str>> {
+    let open = scene.example.as_ref()?;
+    let has_solution = open.example.is_custom() && open.example.puzzle()?.has_solution;
+    let attempt = scene.practice.as_ref().and_then(|practice| practice.attempt.as_ref());
+    let has_moves = |attempt: &Attempt| attempt.is_from_link || attempt.outcome != AttemptResult::Open { moves: 0 };
+    (has_solution && !open.has_left && !attempt.is_some_and(has_moves)).then_some(&open.example.id)
 }
 
 pub(crate) fn menu(props: &Props) -> Html {
@@ -59,7 +76,11 @@ pub(crate) fn menu(props: &Props) -> Html {
     let small_button = |intent: Intent, name: Text, hint: Text| {
         html! { <button title={hint.text(ui.locale)} onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
     };
-    let save = if props.link_has_solution {
+    let link_hint = match props.includes_solution {
+        Some(false) => words::link_without_solution(),
+        _ => hint_or_warning(words::link_hint()),
+    };
+    let save = if props.file_has_solution {
         words::save_with_solution()
     } else {
         words::save()
@@ -69,7 +90,10 @@ pub(crate) fn menu(props: &Props) -> Html {
         <>
             <h2>{ words::to_link().text(ui.locale) }</h2>
             <ul class="for-cluster">
-                { item("link", words::link(), hint_or_warning(words::link_hint())) }
+                { item("link", words::link(), link_hint) }
+                if let Some(is_ticked) = props.includes_solution {
+                    <li>{ solution_box::view(is_ticked, Intent::ToggleSharedSolution, ui) }</li>
+                }
                 if props.has_secrets {
                     { item("homework", lesson::homework_link(), words::homework_hint()) }
                 }

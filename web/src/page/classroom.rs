@@ -25,6 +25,8 @@ pub(crate) struct Classroom {
     /// The lesson before the last removal; kept until the next edit.
     pub(crate) before_removal: Option<Rc<Lesson>>,
     has_unstored_edit: bool,
+    /// Whether the link to `own_lesson` includes the solutions of custom puzzles.
+    pub(crate) includes_solutions: bool,
     /// Why the last edit failed or could not be stored.
     pub(crate) problem: Option<Text>,
     /// The lesson or homework that is open, and the position in it.

@@ -15,7 +15,7 @@ use super::options::Options;
 use crate::guide::panel_focus::PanelFocus;
 use crate::guide::{details, goals, story};
 use crate::logs::log_scroll::LogScroll;
-use crate::menus::share::ShareStatus;
+use crate::menus::share::{self, ShareStatus};
 use crate::time::branches;
 use crate::time::sequence_scroll::SequenceScroll;
 use crate::ui::Tab;
@@ -36,6 +36,8 @@ pub(crate) struct Panels {
     /// Whether the user has opened any menu. Until then, menus are rendered empty, so that the page starts sooner.
     pub(crate) has_opened_menu: bool,
     pub(crate) share_status: ShareStatus,
+    /// The ID of the puzzle whose solution the user has chosen to put into links.
+    pub(crate) shared_solution: Option<Rc<str>>,
     pub(crate) sequence_scroll: SequenceScroll,
     pub(crate) is_editing: bool,
     /// `None` until lessons are first used.
@@ -75,6 +77,20 @@ impl Panels {
 
     pub(crate) fn current_lesson(&self) -> Option<&LessonProgress> {
         self.classroom.as_ref()?.progress.as_ref()
+    }
+
+    /// Whether the user has ticked the box for the open puzzle's solution. `None` if there is no such box.
+    pub(crate) fn includes_solution(&self, scene: &Scene) -> Option<bool> {
+        share::optional_solution(scene).map(|puzzle| self.shared_solution.as_ref() == Some(puzzle))
+    }
+
+    pub(crate) fn toggle_shared_solution(&mut self, scene: &Scene) {
+        self.shared_solution = match self.includes_solution(scene) {
+            Some(false) => share::optional_solution(scene).cloned(),
+            _ => None,
+        };
+        // "Copied." was about another link.
+        self.share_status = ShareStatus::Nothing;
     }
 
     /// The name and the answer for the open puzzle or homework, if there is one.

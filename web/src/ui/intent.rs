@@ -65,6 +65,10 @@ pub(crate) enum Intent {
     CloseTrace,
     /// Runs the command with this name in `share.js`, such as "link" or "svg".
     Share(&'static str),
+    /// Copies the link to a student's work, which never has the author's solution.
+    HandIn,
+    /// Ticks or clears the box that puts the open puzzle's solution into links.
+    ToggleSharedSolution,
 }
 
 impl From<Action> for Intent {

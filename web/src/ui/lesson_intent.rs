@@ -21,6 +21,8 @@ pub(crate) enum LessonIntent {
     /// Previews a moment without starting to teach.
     ShowMoment(usize),
     CopyLink,
+    /// Ticks or clears the box that puts custom puzzles' solutions into the link.
+    ToggleSolutions,
     /// Copies a link that sets this moment as homework.
     CopyHomework(usize),
     /// Downloads the lesson's link as a file.

@@ -22,10 +22,11 @@ use playground_model::practice::AttemptResult;
 use playground_text::{Lang, Text, lesson, practice as words};
 use playground_view::ScenarioRun;
 use raft_core::Instant;
-use raft_scenario::Task;
+use raft_scenario::{Task, without_solution};
 use raft_sim::{Code, example_text};
 use serde::Serialize;
 
+use super::link::split_fields;
 use super::run::Run;
 use super::{HandIn, Lesson, LinkTarget, Moment};
 use crate::session::check_solution;
@@ -280,13 +281,14 @@ impl Grader {
 }
 
 /// Builds a puzzle from its embedded source. A hash is added to the title, because an easier puzzle could have the
-/// same title.
+/// same title. The hash is the same with and without the solution and the hint.
 fn build_custom_puzzle(id: &str, lang: Lang) -> Option<Rc<Example>> {
     let text = example_text(id)?;
     let mut example = ScenarioRun::new(&text).ok()?.finish(lang).ok()?.example;
     let mut hasher = DefaultHasher::new();
     // Hash line by line, so that the hash survives an editor changing the line endings.
-    text.lines().for_each(|line| line.hash(&mut hasher));
+    let task = without_solution(&text).unwrap_or(text);
+    task.lines().for_each(|line| line.hash(&mut hasher));
     let short_hash = format!("{:08x}", hasher.finish() as u32);
     example.title = words::own_puzzle(&example.title, &short_hash).text(lang).into();
     Some(Rc::new(example))
@@ -330,9 +332,6 @@ fn adds_nothing(target: &LinkTarget, task: &LinkTarget) -> bool {
 
 /// What a link opens, which is everything before its optional `Lesson` and `HandIn` fields.
 fn target_of(fragment: &str) -> Option<LinkTarget> {
-    let field_starts = [super::link::FIELD, super::hand_in::FIELD]
-        .into_iter()
-        .filter_map(|field| fragment.find(field));
-    let target_end = field_starts.min().unwrap_or(fragment.len());
-    LinkTarget::read(&fragment[..target_end])
+    let (target, _fields) = split_fields(fragment);
+    LinkTarget::read(target)
 }

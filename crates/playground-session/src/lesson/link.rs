@@ -86,6 +86,14 @@ pub fn homework_suffix(lesson: &Lesson) -> Option<String> {
     lesson.is_homework().then(|| format!("{FIELD}{}", lesson.encode()))
 }
 
+/// Splits a link's fragment into what it opens, and its optional `Lesson` and `HandIn` fields.
+pub(super) fn split_fields(fragment: &str) -> (&str, &str) {
+    let field_starts = [FIELD, super::hand_in::FIELD]
+        .into_iter()
+        .filter_map(|field| fragment.find(field));
+    fragment.split_at(field_starts.min().unwrap_or(fragment.len()))
+}
+
 /// The value that follows a field's name in a link. A trailing period belongs to the surrounding sentence and is
 /// dropped.
 pub(super) fn field_in<'a>(text: &'a str, field: &str) -> Option<&'a str> {

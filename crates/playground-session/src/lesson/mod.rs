@@ -6,7 +6,8 @@
 //! their links, and the [`Grader`] checks them.
 //!
 //! An example or puzzle is either *built-in*, and found in the [`Library`] by its ID, or *custom*. A custom one's ID is
-//! its whole script, compressed, so anyone with the link can read the script and any solution in it.
+//! its whole script, compressed, so anyone with the link can read the script. `solutions` therefore cuts the
+//! solution out of the script for a link.
 //!
 //! Nothing here changes a session by itself: a [`Navigation`] says what the page has to do.
 
@@ -18,12 +19,13 @@ mod progress;
 mod records;
 mod remote;
 mod run;
+mod solutions;
 mod visit;
 
 use std::rc::Rc;
 
 use playground_text::{Lang, lesson as words};
-use raft_scenario::{Scenario, without_solution};
+use raft_scenario::without_solution;
 use raft_sim::{example_name, example_text};
 
 pub use grader::{Grade, GradeVerdict, Grader};
@@ -32,6 +34,7 @@ pub use link::{LinkError, homework_suffix};
 pub use link_target::LinkTarget;
 pub use progress::LessonProgress;
 pub use remote::{Navigation, Remote};
+pub use solutions::without_scripted_solutions;
 pub use visit::Visit;
 
 use playground_model::example::Chapter;
@@ -106,14 +109,10 @@ impl Moment {
         example_text(id)
     }
 
-    /// Whether the moment contains a custom puzzle's solution, plays a built-in one's, or has an attempt's moves.
-    fn reveals_solution(&self, library: Option<&Library>) -> bool {
-        let custom_puzzle = self
-            .custom_script()
-            .and_then(|script| Scenario::parse(&script).ok()?.puzzle);
-        let solution_line = custom_puzzle.and_then(|puzzle| puzzle.line);
+    /// Whether the moment plays a built-in puzzle's solution, or has an attempt's moves.
+    fn shows_solution(&self, library: Option<&Library>) -> bool {
         let has_moves = matches!(self.target, LinkTarget::Puzzle { proof: Some(_), .. });
-        solution_line.is_some() || self.built_in_solution(library).is_some() || has_moves
+        self.built_in_solution(library).is_some() || has_moves
     }
 
     /// If the moment is in a puzzle, points it at the start of that puzzle, unsolved.
@@ -163,9 +162,9 @@ impl Lesson {
         })
     }
 
-    /// Whether the lesson's link would give away all or part of a puzzle's solution.
-    pub fn has_solution(&self, library: Option<&Library>) -> bool {
-        self.moments.iter().any(|moment| moment.reveals_solution(library))
+    /// Whether the lesson's link gives away all or part of a puzzle's solution, even without any custom puzzle's own.
+    pub fn shows_solution(&self, library: Option<&Library>) -> bool {
+        self.moments.iter().any(|moment| moment.shows_solution(library))
     }
 
     pub fn is_homework(&self) -> bool {

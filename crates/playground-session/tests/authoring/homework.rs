@@ -6,10 +6,12 @@
 //! A link's `id` is either a built-in example's name or, from `example_name`, a teacher's whole script. Step 1 of a
 //! puzzle sets the task, and the later steps show the solution.
 
-use playground_session::lesson::{GradeVerdict, Grader, HandIn, Lesson, LinkTarget, Moment};
+use playground_session::lesson::{
+    GradeVerdict, Grader, HandIn, Lesson, LinkTarget, Moment, homework_suffix, without_scripted_solutions,
+};
 use playground_session::session::Action;
 use playground_session::view::{library, without_solution};
-use playground_text::Lang;
+use playground_text::{Lang, ServerNames};
 use raft_sim::{example_name, example_text};
 
 use super::{attempt, next_in_line, open, played};
@@ -62,17 +64,23 @@ fn homework_has_nothing_to_show_but_can_be_solved() {
 #[test]
 fn a_lesson_knows_of_its_solutions_and_homework_has_none() {
     let [_, code] = attempt(&mut open(&played(next_in_line())));
-    for (id, proof, has_solution) in [
+    let knows = |lesson: &Lesson| {
+        [
+            lesson.has_scripted_solution(ServerNames::default()),
+            lesson.shows_solution(None),
+        ]
+    };
+    for (id, proof, expected) in [
         // The teacher's script includes its solution.
-        (example_name(next_in_line()), None, true),
+        (example_name(next_in_line()), None, [true, false]),
         // A proof gives a solution away.
-        ("next-in-line".to_owned(), Some(code.into()), true),
+        ("next-in-line".to_owned(), Some(code.into()), [false, true]),
         // A built-in puzzle's name reveals nothing.
-        ("next-in-line".to_owned(), None, false),
+        ("next-in-line".to_owned(), None, [false, false]),
     ] {
         let lesson = lesson_of(LinkTarget::Puzzle { id: id.into(), proof });
-        assert_eq!(lesson.has_solution(None), has_solution);
-        assert!(!lesson.homework(0, None).unwrap().has_solution(None));
+        assert_eq!(knows(&lesson), expected);
+        assert_eq!(knows(&lesson.homework(0, None).unwrap()), [false, false]);
     }
 }
 
@@ -80,12 +88,75 @@ fn a_lesson_knows_of_its_solutions_and_homework_has_none() {
 fn homework_leaves_out_a_step_of_a_built_in_solution() {
     let library = library(Lang::En);
     // This example is not a puzzle, so its steps give nothing away.
-    assert!(!lesson_at_second_step("figure-8").has_solution(Some(&library)));
+    assert!(!lesson_at_second_step("figure-8").shows_solution(Some(&library)));
 
     let lesson = lesson_at_second_step("next-in-line");
-    assert!(lesson.has_solution(Some(&library)));
+    assert!(lesson.shows_solution(Some(&library)));
     let homework = lesson.homework(0, Some(&library)).unwrap();
     assert_eq!(homework.moments[0].target.to_string(), "puzzle=next-in-line");
+}
+
+/// "Next in line" as a custom puzzle's ID, with a secret in a comment and another in its solution.
+fn id_with_secrets() -> String {
+    example_name(&format!("# SECRET\n{}\n+1 ms: say: SECRET\n", next_in_line()))
+}
+
+fn shared(fragment: &str) -> String {
+    without_scripted_solutions(fragment, ServerNames::default())
+}
+
+#[test]
+fn a_link_leaves_out_the_solution_wherever_it_names_the_puzzle() {
+    let id = id_with_secrets();
+    let start = shared(&format!("puzzle={id}"));
+    let script = example_text(start.strip_prefix("puzzle=").unwrap()).unwrap();
+    assert!(script.contains("hint:") && !script.contains("SECRET") && !script.contains("solution:"));
+
+    // An attempt keeps its place, and a step of the solution becomes the start.
+    for place in ["&v1.AAAA", "&at=5", "&v1.AAAA&by=b1.AAAA"] {
+        assert_eq!(shared(&format!("puzzle={id}{place}")), format!("{start}{place}"));
+    }
+    assert_eq!(shared(&format!("example={id}&step=2&at=5")), start);
+
+    // The lesson's first moment is still the one that the link opens.
+    let lesson = lesson_at_second_step(&id);
+    let link = shared(&lesson.link().unwrap());
+    let received = Lesson::in_link(&link).unwrap().unwrap();
+    assert_eq!(received.moments[0].target.to_string(), start);
+    assert_eq!(received.link(), Some(link));
+    assert_eq!(
+        Some(shared(&homework_suffix(&lesson).unwrap())),
+        homework_suffix(&received)
+    );
+}
+
+#[test]
+fn a_link_without_a_scripted_solution_is_unchanged() {
+    let homework = example_name(&without_solution(next_in_line()).unwrap());
+    let example = example_name("title: t # A comment.\nthen: say: No puzzle.");
+    for fragment in [
+        String::new(),
+        "v1.AAAA&lesson=l1.damaged".to_owned(),
+        format!("puzzle={homework}"),
+        lesson_at_second_step("next-in-line").link().unwrap(),
+        lesson_at_second_step(&example).link().unwrap(),
+    ] {
+        assert_eq!(shared(&fragment), fragment);
+    }
+}
+
+#[test]
+fn a_puzzle_is_graded_alike_with_and_without_its_solution() {
+    let id = id_with_secrets();
+    let [_, code] = attempt(&mut open(&played(&example_text(&id).unwrap())));
+    let old_link = format!("puzzle={id}&{code}");
+    let mut grader = Grader::new(library(Lang::En), Lang::En);
+    for (homework, verdict) in [("", GradeVerdict::Unconfirmed), (&old_link, GradeVerdict::Solved)] {
+        grader.set_homework(homework);
+        let grade = grader.grade(&shared(&old_link));
+        assert_eq!(grade.verdict, verdict);
+        assert_eq!(grade, grader.grade(&old_link));
+    }
 }
 
 #[test]

@@ -34,6 +34,7 @@ pub(crate) fn lesson(page: &Page) -> Part {
         own_lesson: page.appearance.is_full_page.then_some(classroom.own_lesson),
         last_taught: classroom.last_taught,
         can_undo: classroom.before_removal.is_some(),
+        includes_solutions: classroom.includes_solutions,
         problem: classroom.problem,
         share_status: page.panels.share_status.clone(),
         library: page.library.cloned(),
@@ -50,12 +51,15 @@ pub(crate) fn share(page: &Page) -> Part {
     let practice = page.scene.practice.as_ref();
     let attempt = practice.and_then(|practice| practice.attempt.as_ref());
     let is_solved = attempt.is_some_and(|attempt| matches!(attempt.outcome, AttemptResult::Solved { .. }));
+    let includes_solution = page.panels.includes_solution(page.scene);
     let props = share::Props {
         share_status: page.panels.share_status.clone(),
         is_readonly: page.appearance.is_readonly,
         can_edit: page.appearance.can_edit() && page.scene.trace.is_none(),
         has_secrets: puzzle.is_some_and(|puzzle| puzzle.has_solution || !puzzle.hint.is_empty()),
-        link_has_solution: is_solved || is_custom && puzzle.is_some_and(|puzzle| puzzle.has_solution),
+        link_has_solution: is_solved || includes_solution == Some(true),
+        includes_solution,
+        file_has_solution: is_solved || is_custom && puzzle.is_some_and(|puzzle| puzzle.has_solution),
         ui: page.ui.clone(),
     };
     Part::new(share::menu, props)
