@@ -91,7 +91,7 @@ async function writePuzzle(teacher, stop) {
   await stop("the finished puzzle");
 }
 
-/** Returns the homework's link, and checks that the other ways to share warn that they include the solution. */
+/** Returns the homework's link, and checks that the other ways to share warn if they include the solution. */
 async function setAsHomework(teacher, stop) {
   // The homework has no solution, hint or lesson in it.
   const task = await teacher.copy(t("editor.homework"));
@@ -100,6 +100,8 @@ async function setAsHomework(teacher, stop) {
     .getByRole("button", { name: t("editor.close") })
     .click();
   await teacher.openShare();
+  await expect(teacher.item(t("share.link"))).toContainText(t("share.link_without_solution"));
+  await teacher.host.getByRole("checkbox", { name: t("share.include_solution") }).check();
   for (const name of [t("share.link"), t("share.element"), t("share.frame")]) {
     await expect(teacher.item(name)).toContainText(t("share.link_has_solution"));
   }
