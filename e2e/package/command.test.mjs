@@ -435,6 +435,23 @@ test("--check warns of images whose script is gone", () => {
   assert.match(stderr, /^Warning: orphan.* no orphan\.raft\..*\n.* no renamed\.raft\.\n.* stripped.* static\.\n$/);
 });
 
+test("only -o replaces a file that the command has not drawn", () => {
+  for (const name of ["a.raft", "b.raft"]) write(name, script);
+  write("c.raft", script.replace("image: step 2", "image: clip"));
+  write("a.raft.svg", "<svg>Mine</svg>");
+  write("c.raft.gif", "GIF89a");
+  for (const flags of [[], ["--check"]]) {
+    const { status, stderr } = runCli("render", ".", ...flags);
+    assert.equal(status, 1);
+    assert.match(stderr, /a\.raft\.svg was not drawn .* render a\.raft -o a\.raft\.svg\nc\.raft\.gif was not drawn/);
+  }
+  assert.deepEqual([read("a.raft.svg"), read("c.raft.gif")], ["<svg>Mine</svg>", "GIF89a"]);
+  assert.ok(exists("b.raft.svg"));
+
+  runCli("render", "a.raft", "-o", "a.raft.svg");
+  assert.equal(runCli("render", "a.raft", "b.raft", "--check").status, 0);
+});
+
 test("an image carries any script unchanged", () => {
   const odd = `${script}# </metadata> ]]> &amp; $& "  '\t\u0001\uffff 中文\u3000\u3000🙂\n`;
   const { stdout } = spawnSync(process.execPath, [CLI, "render", "-"], { input: odd, encoding: "utf8" });

@@ -4,7 +4,7 @@ import { basename, extname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 import { posterTag } from "../clips/embed-code.js";
-import { kilobytes, secondsAndFrames } from "../clips/reel.js";
+import { STAMP_PREFIX, kilobytes, secondsAndFrames } from "../clips/reel.js";
 import { sourceIn } from "../element/images/image-file.js";
 import { STDIO_PATH, formatOf, wrongUsage } from "./command-line.js";
 import { draw, scriptName } from "./draw.js";
@@ -143,6 +143,10 @@ async function updateImage(script, flags) {
     if (formatOf(script) && flags.output === undefined) throw new Refusal(words("image_needs_output", script));
     const drawing = await draw(script, flags.output, flags);
     const { output = `${script}.${drawing.format}` } = flags;
+    if (flags.output === undefined && isForeign(output)) {
+      const { theme, lang, width } = flags;
+      throw new Refusal(words("foreign_image", output, commandFor(script, output, { theme, lang, width })));
+    }
     const leftover = await staleLeftover(script, drawing, flags);
     if (leftover) {
       const message = words("stale_leftover", leftover.path, output, leftover.command);
@@ -168,6 +172,16 @@ async function updateImage(script, flags) {
     report(new Refusal(asRefusal(reason).message));
     return "failed";
   }
+}
+
+/**
+ * Whether there is a file at this path that neither this command nor the page has drawn.
+ * @param {string} image
+ */
+function isForeign(image) {
+  const content = contentOf(image);
+  if (!content) return false;
+  return formatOf(image) === "svg" ? !sourceIn(String(content)) : !content.includes(STAMP_PREFIX);
 }
 
 /**

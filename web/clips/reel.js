@@ -1,5 +1,7 @@
 // A script as SVG frames, the numbers that describe a clip, and the stamp that says which frames a file was drawn from.
 
+export const STAMP_PREFIX = "raft-playground frames ";
+
 export class Reel {
   /**
    * @param {import("../element/web.js").Clip} clip
@@ -38,5 +40,5 @@ export async function stampOf(sources) {
   if (!crypto.subtle) return "";
   const hash = await crypto.subtle.digest("SHA-256", await new Blob(sources).arrayBuffer());
   const digits = Array.from(new Uint8Array(hash), (byte) => byte.toString(16).padStart(2, "0"));
-  return `raft-playground frames ${digits.join("")}`;
+  return STAMP_PREFIX + digits.join("");
 }

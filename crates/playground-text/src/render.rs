@@ -80,6 +80,8 @@ crate::texts! {
         "{name} 已过期，或是用其他选项生成的，而脚本现在生成的是 {image}。请删除或重命名 {name}，或运行“{command}”重新生成。";
     kept(name: &str, options: &str) = "{name} is up to date, as drawn with “{options}”. Delete it to get the script’s own image.",
         "{name} 是用“{options}”生成的，仍是最新。想要脚本默认的图片，请先删除它。";
+    foreign_image(name: &str, command: &str) = "{name} was not drawn by raft-playground, or has been edited, so it was left alone. Rename it, or replace it with: {command}",
+        "{name} 不是 raft-playground 生成的，或者被修改过，因此没有覆盖。请给它改名，或用以下命令覆盖：{command}";
     broken_link(name: &str) = "Warning: the link {name} leads nowhere, so it was skipped.", "警告：链接 {name} 的目标不存在，已跳过。";
     link_above(name: &str) = "Warning: the link {name} leads to a parent folder, so it was skipped.", "警告：链接 {name} 指向上级目录，已跳过。";
     link_to_packages(name: &str) = "Warning: the link {name} leads into node_modules, so it was skipped.", "警告：链接 {name} 指向 node_modules，已跳过。";
