@@ -7,6 +7,9 @@
 //
 // A test fails on console errors and failed requests, except those that it announces with `watch.expects`.
 
+import { once } from "node:events";
+import { createServer } from "node:http";
+
 import AxeBuilder from "@axe-core/playwright";
 
 import { ANY, anyOf, t } from "../support/texts.mjs";
@@ -284,6 +287,30 @@ test("the page links to the tutorial, which works offline after one visit", asyn
   const { scene } = await reachFigure(page, "deaf");
   await scene.locator("[data-run] > button").last().click();
   await expect(scene.locator("[data-run]")).toHaveAttribute("data-verdict", "right");
+});
+
+test("the tutorial works offline on a host that redirects `learn.html` to `learn`", async ({ browser, baseURL }) => {
+  const host = createServer(async ({ url }, response) => {
+    if (url.endsWith(".html")) return response.writeHead(302, { location: url.replace(/(index)?\.html$/, "") }).end();
+    let file = await fetch(new URL(url, baseURL));
+    if (!file.ok) file = await fetch(new URL(`${url}.html`, baseURL));
+    response.writeHead(file.status, { "content-type": file.headers.get("content-type"), "cache-control": "no-store" });
+    response.end(Buffer.from(await file.arrayBuffer()));
+  });
+  await once(host.listen(0, "127.0.0.1"), "listening");
+  const context = await browser.newContext({ baseURL: `http://127.0.0.1:${host.address().port}/` });
+  const page = await context.newPage();
+  try {
+    await page.goto("learn.html");
+    await expect(page.locator("#offline")).toBeVisible({ timeout: 30_000 });
+  } finally {
+    host.close().closeAllConnections();
+  }
+
+  for (const address of ["learn", "learn.html", "learn.zh?from=chat", "./", "index.html"]) {
+    await Playground.open(page, address);
+  }
+  await context.close();
 });
 
 test("the tutorial and the comparison follow the playground’s theme from their first frame", async ({ page }) => {

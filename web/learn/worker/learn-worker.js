@@ -29,9 +29,25 @@ worker.addEventListener("activate", (event) => {
 
 // Serve one of our files from the cache only if the network fails.
 worker.addEventListener("fetch", (event) => {
-  // Files are cached without a query or fragment, and a folder stands for its `index.html`.
-  const address = event.request.url.replace(/[?#].*/, "").replace(/\/$/, "/index.html");
-  if (event.request.method !== "GET" || !ADDRESSES.includes(address)) return;
-  const fromCache = async () => (await caches.match(address, { cacheName: CACHE_NAME })) ?? Response.error();
-  event.respondWith(fetch(event.request).catch(fromCache));
+  const address = fileAt(event.request.url);
+  if (event.request.method !== "GET" || !address) return;
+  event.respondWith(fetch(event.request).catch(() => fromCache(address)));
 });
+
+/**
+ * The address under which a URL's file is cached, if it is one of ours. A folder stands for its `index.html`, and many
+ * hosts serve `learn.html` as `learn`.
+ * @param {string} url
+ */
+function fileAt(url) {
+  const path = url.replace(/[?#].*/, "");
+  return [path, `${path}.html`, `${path}index.html`].find((address) => ADDRESSES.includes(address));
+}
+
+/** @param {string} address */
+async function fromCache(address) {
+  const response = await caches.match(address, { cacheName: CACHE_NAME });
+  if (!response) return Response.error();
+  // Browsers refuse to show a page from a response that was redirected, but accept a copy of it.
+  return response.redirected ? new Response(response.body, response) : response;
+}
