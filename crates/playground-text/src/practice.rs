@@ -38,6 +38,7 @@ crate::texts! {
     // In the list of examples.
     solved_of(solved, of) = "{solved} of {of} solved", "已解 {solved}/{of}";
     forget = "Reset my progress", "清除解题记录";
+    restore = "Undo the reset", "恢复已清除的记录";
     // Why something does not count.
     other_start = "The cluster’s starting state does not match the puzzle’s.", "集群的起点与谜题不同。";
     forged = "One of the moves has an impossible timestamp.", "有一步的时刻不可能出现。";

@@ -129,7 +129,8 @@ impl App {
                 self.ask_for_editor(script, is_example);
             }
             Intent::NewFigure => script.notify("new-figure", &()),
-            Intent::ForgetSolved => Solved::forget(),
+            Intent::EraseProgress => Solved::erase(),
+            Intent::RestoreProgress => Solved::restore(),
             Intent::Cancel => self.cancel_job(script),
             Intent::CloseTrace => self.close_trace(ctx),
         }

@@ -28,6 +28,7 @@ pub(crate) struct Props {
     /// The example that is open.
     pub(crate) open: Option<Rc<str>>,
     pub(crate) solved: Solved,
+    pub(crate) can_restore_progress: bool,
     pub(crate) ui: Ui,
 }
 
@@ -184,15 +185,29 @@ fn section(props: &Props, chapter: &Chapter, starts_open: bool) -> Html {
                     { practice::class().text(ui.locale) }
                 </button>
                 <button
-                    class="plain"
+                    class="plain erase"
                     aria-disabled={(solved == 0).then_some("true")}
-                    onclick={ui.click(Intent::ForgetSolved)}
+                    onclick={ui.click(Intent::EraseProgress)}
                 >
                     { practice::forget().text(ui.locale) }
                 </button>
+                if props.can_restore_progress {
+                    <button class="plain" onclick={ui.on(|event: MouseEvent| restore_progress(&event))}>
+                        { practice::restore().text(ui.locale) }
+                    </button>
+                }
             }
         </details>
     }
+}
+
+/// Returns the intent that restores the erased progress. The clicked button will disappear, so it passes the focus on.
+fn restore_progress(event: &MouseEvent) -> Intent {
+    let chapter = dom::closest(event, "details");
+    if let Some(erase) = chapter.and_then(|chapter| dom::find(&chapter, ".erase")) {
+        dom::focus_without_scrolling(&erase);
+    }
+    Intent::RestoreProgress
 }
 
 /// A numbered part of a chapter. The style sheet numbers its examples too.

@@ -59,7 +59,8 @@ pub(crate) enum Intent {
     EditCluster,
     /// Opens the editor on a figure's template.
     NewFigure,
-    ForgetSolved,
+    EraseProgress,
+    RestoreProgress,
     /// Cancels the running job.
     Cancel,
     CloseTrace,

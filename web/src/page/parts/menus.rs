@@ -15,6 +15,7 @@ use crate::menus::{
     actions, conditions, examples, help, lesson_menu, menu, partition_menu, rule_off, rules, settings_panel, share,
 };
 use crate::ui::Part;
+use crate::ui::solved::Solved;
 
 pub(crate) fn examples(page: &Page) -> Part {
     let props = examples::Props {
@@ -23,6 +24,7 @@ pub(crate) fn examples(page: &Page) -> Part {
         query: page.panels.query.clone(),
         open: page.scene.example.as_ref().map(|open| open.example.id.clone()),
         solved: read_solved_puzzles(page),
+        can_restore_progress: page.library.is_some() && Solved::can_restore(),
         ui: page.ui.clone(),
     };
     Part::new(examples::list, props)
