@@ -120,7 +120,7 @@ test("a cluster becomes a script with the same history, and no draft is lost", a
   await page.reload();
   await playground.button(t("examples.edit")).click();
   await editor.getByRole("button", { name: t("editor.open") }).click();
-  await editor.getByRole("button", { name: t("examples.my_scenario") }).click();
+  await editor.getByRole("button", { name: t("examples.my_scenario"), exact: true }).click();
   await expect(text).toContainText("half a thought");
 });
 

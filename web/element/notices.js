@@ -5,6 +5,7 @@
 
 import { saveChoice } from "./full-page/choices.js";
 import { addEntry } from "./full-page/history.js";
+import { requestPersistentStorage } from "./full-page/persistence.js";
 import { LoadError, loadScript } from "./loading/loader.js";
 import { loadTexts } from "./loading/program.js";
 import { share } from "./sharing/share.js";
@@ -59,6 +60,9 @@ export function onNotice(instance, [event, detail]) {
       break;
     case "leaving":
       addEntry(instance, detail);
+      break;
+    case "lesson-saved":
+      requestPersistentStorage();
       break;
     case "chosen":
       onChoice(instance, detail);

@@ -19,7 +19,17 @@ import { pack, parseScenarioFile } from "../element/opening/scenario.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
 import css from "./editor.css";
-import { loadOpenDraft, newDraft, setOpenDraft, storeDraft, storedDrafts, titleOf } from "./editor/drafts.js";
+import { draftList } from "./editor/draft-list.js";
+import {
+  fileNameOf,
+  isUnshared,
+  loadOpenDraft,
+  newDraft,
+  setOpenDraft,
+  storeDraft,
+  storedDrafts,
+  titleOf,
+} from "./editor/drafts.js";
 import exampleEn from "./editor/example.en.raft";
 import exampleZh from "./editor/example.zh.raft";
 import { FigurePane } from "./editor/figure-pane.js";
@@ -37,6 +47,7 @@ import { adoptSheet } from "./sheet.js";
  * @property {import("../element/web.js").Playground} playground
  * @property {typeof import("../element/web.js")} web
  * @property {(source: string) => Promise<boolean>} copyHomework
+ * @property {() => void} requestPersistentStorage
  * @property {boolean} isInFolder Whether the page is served from the playground's own folder.
  * @property {string} storageKey The key under which the tab stores the open draft.
  */
@@ -58,6 +69,8 @@ export class Editor {
   #panel = html("div", { class: "syntax scroller", hidden: "" });
   /** The script's warnings, if it has any. */
   #warnings = html("p", { class: "warnings", "aria-live": "polite", hidden: "" });
+  /** Shown while the browser refuses to store the open draft. */
+  #storageAlert = html("p", { class: "storage-alert", role: "alert", hidden: "" });
   #status = html("div", { class: "status scroller", role: "status" });
   #lang = "en";
   #words = wordsOf("en", editorTexts);
@@ -66,8 +79,6 @@ export class Editor {
    * @type {Draft | undefined}
    */
   #draft;
-  /** Whether the browser has stored the latest change. */
-  #isStored = true;
   /** The text that the program is playing, or has played last. */
   #playedText = "";
   #typingTimer = 0;
@@ -100,7 +111,7 @@ export class Editor {
       const insert = page.web.withHeading(doc.toString(), heading, value);
       this.#view.dispatch({ changes: { from: 0, to: doc.length, insert } });
     });
-    const parts = [this.#toolbar, this.#view.dom, this.#panel, this.#warnings, this.#status];
+    const parts = [this.#toolbar, this.#view.dom, this.#panel, this.#warnings, this.#storageAlert, this.#status];
     container.append(html("div", { class: "script-pane" }, ...parts), this.#figurePane.element);
     if (page.isInFolder) keepOffline();
   }
@@ -197,8 +208,6 @@ export class Editor {
       this.#showStatus("bad", button("plain", words("in_line", remark.line, remark.message), goThere));
     } else if (remark) {
       this.#showStatus("bad", remark.message);
-    } else if (!this.#isStored) {
-      this.#showStatus("bad", words("not_stored"));
     } else if (outcome.kind === "puzzle") {
       this.#offerHomework(words(outcome.hasSolution ? "puzzle_works" : "puzzle_unchecked"));
     } else {
@@ -238,8 +247,7 @@ export class Editor {
     clearTimeout(this.#typingTimer);
     this.#forgetOutcome();
     this.#showBeside(draft.id === this.#draft?.id ? this.#beside : undefined);
-    this.#draft = draft;
-    setOpenDraft(this.#page.storageKey, draft);
+    this.#setDraft(draft);
 
     const extensions = this.#extensions();
     // If the text is unchanged, keep the cursor and the undo history.
@@ -284,7 +292,7 @@ export class Editor {
     ];
 
     const save = button("", words("save"), () => {
-      if (this.#draft) download(this.#draft.text, "text/plain", `${this.#titleOf(this.#draft)}.raft`);
+      if (this.#draft) download(this.#draft.text, "text/plain", fileNameOf(this.#titleOf(this.#draft)));
     });
     const close = button("icon", "✕", () => this.#close());
     close.ariaLabel = close.title = words("close");
@@ -324,9 +332,13 @@ export class Editor {
       items.push(this.#menuItem(this.#words(name), newDraft(text.replaceAll("\r", ""))));
     }
 
-    const drafts = storedDrafts();
-    if (drafts.length > 0) items.push(html("h3", {}, this.#words("drafts")));
-    for (const draft of drafts) items.push(this.#menuItem(this.#titleOf(draft), draft));
+    const drafts = draftList({
+      words: this.#words,
+      titleOf: (draft) => this.#titleOf(draft),
+      open: (draft) => this.#chooseDraft(draft),
+      onDelete: () => this.#updateStorageAlert(),
+    });
+    items.push(...drafts);
 
     items.push(html("h3", {}, this.#words("new_figure")));
     for (const script of galleryScripts(this.#isChinese)) {
@@ -336,17 +348,20 @@ export class Editor {
     return items;
   }
 
-  /**
-   * @param {string} label
-   * @param {Draft} draft The draft that the item opens, at its first line.
-   */
+  /** @type {(label: string, draft: Draft) => HTMLElement} */
   #menuItem(label, draft) {
-    const choose = () => {
-      this.#loadDraft(draft);
-      this.#playDraft(1);
-      this.#view.focus();
-    };
-    return html("p", {}, button("choice", label, choose));
+    const choose = button("choice", label, () => this.#chooseDraft(draft));
+    return html("p", {}, choose);
+  }
+
+  /**
+   * Opens a draft at its first line.
+   * @param {Draft} draft
+   */
+  #chooseDraft(draft) {
+    this.#loadDraft(draft);
+    this.#playDraft(1);
+    this.#view.focus();
   }
 
   get #isChinese() {
@@ -392,8 +407,22 @@ export class Editor {
   /** @param {Partial<Draft>} changes */
   #updateDraft(changes) {
     if (!this.#draft) return;
-    ({ draft: this.#draft, isStored: this.#isStored } = storeDraft(this.#draft, changes));
-    setOpenDraft(this.#page.storageKey, this.#draft);
+    this.#setDraft(storeDraft(this.#draft, changes));
+    this.#page.requestPersistentStorage();
+  }
+
+  /** @param {Draft} draft */
+  #setDraft(draft) {
+    this.#draft = draft;
+    setOpenDraft(this.#page.storageKey, draft);
+    this.#updateStorageAlert();
+  }
+
+  #updateStorageAlert() {
+    const message = this.#draft && isUnshared(this.#draft.id) ? this.#words("not_stored") : "";
+    this.#storageAlert.hidden = !message;
+    // Screen readers would repeat the alert after every key.
+    if (this.#storageAlert.textContent !== message) this.#storageAlert.textContent = message;
   }
 
   /**

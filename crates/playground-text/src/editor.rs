@@ -12,6 +12,12 @@ crate::texts! {
     new_figure = "New figure", "新建插图";
     new_puzzle = "New puzzle", "新建谜题";
     drafts = "Your drafts", "我的草稿";
+    delete = "Delete", "删除";
+    delete_draft(title: &str) = "Delete “{title}”", "删除“{title}”";
+    deleted(title: &str) = "Deleted “{title}”.", "已删除“{title}”。";
+    undo = "Undo", "撤销";
+    only_in_tab = "Only in this tab", "仅存于此标签页";
+    keep_a_file = "Browsers can clear what they store. Use Save to keep the open draft as a file.", "浏览器可能会清除存储的数据。点击“保存”，可以把当前草稿存为文件。";
     untitled = "Untitled", "未命名";
     save = "Save", "保存";
     figure = "Figure", "插图";
@@ -35,6 +41,7 @@ crate::texts! {
     not_copied = "The browser blocked copying. Use Share > Copy as homework instead.", "浏览器不允许复制，请改用“分享 > 复制为作业”。";
     in_line(line, message: &str) = "Line {line}: {message}", "第 {line} 行：{message}";
     too_long = "This script is too long for a link. Save it to a file instead.", "脚本太长，链接里放不下，请保存为文件。";
-    not_stored = "This browser cannot store your draft. Save it to a file before you leave.", "浏览器无法保留草稿，离开前请先保存。";
+    not_stored = "The browser’s storage is full or blocked. Save this draft to a file before you leave.",
+        "浏览器的存储空间已满或被禁用，离开前请先把草稿保存为文件。";
     completions = "Completions", "补全";
 }

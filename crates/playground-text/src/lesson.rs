@@ -30,6 +30,7 @@ crate::texts! {
         "The link opens custom puzzles without their solutions. The file includes them.",
         "链接里的自编谜题不含解法，保存的文件则含有解法。";
     clear = "Remove all", "清空";
+    keep_a_file = "Browsers can clear what they store, so save the lesson to a file too.", "浏览器可能会清除存储的数据，建议把教案另存为文件。";
     removed = "Removed.", "已删除。";
     undo = "Undo", "撤销";
     others = "Other lessons", "其他教案";

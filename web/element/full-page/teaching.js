@@ -6,6 +6,7 @@
 import { fragmentLink } from "../sharing/links.js";
 import { LoadError, loadScript } from "../loading/loader.js";
 import { loadProgram } from "../loading/program.js";
+import { requestPersistentStorage } from "./persistence.js";
 import { sourceOf } from "../sharing/save.js";
 import { pack } from "../opening/scenario.js";
 import { leaveToScript } from "../host/translation.js";
@@ -21,6 +22,8 @@ export const OPEN_DRAFT = "raft-playground-open-draft";
  * @type {WeakMap<Element, any>}
  */
 const tools = new WeakMap();
+/** The playgrounds that have told the reader that a tool could not be loaded. */
+const failedPlaygrounds = new WeakSet();
 
 /**
  * @param {Lifecycle} instance
@@ -45,7 +48,7 @@ export async function openEditor(instance, { example, script, isNewFigure }) {
     ]);
     const copyHomework = (/** @type {string} */ source) => copyLater(homeworkLink(source));
     const isInFolder = Boolean(box.closest(".in-folder"));
-    const options = { playground, web, copyHomework, isInFolder, storageKey: OPEN_DRAFT };
+    const options = { playground, web, copyHomework, requestPersistentStorage, isInFolder, storageKey: OPEN_DRAFT };
     if (!tools.has(box)) tools.set(box, new Editor(box, options));
     if (isNewFigure) tools.get(box).openNewFigure(instance.locale.lang);
     else tools.get(box).open(instance.locale.lang, text);
@@ -78,10 +81,11 @@ export async function withTool({ mount, playground }, selector, open) {
   leaveToScript(box);
   try {
     await open(box, playground);
-    // Clear any earlier failure.
-    playground.report("", "");
+    // Clear an earlier failure to load, but not a note about the file that the tool has opened.
+    if (failedPlaygrounds.delete(playground)) playground.report("", "");
   } catch (reason) {
     if (!(reason instanceof LoadError)) throw reason;
+    failedPlaygrounds.add(playground);
     if (reason.isOutdated) playground.outdated();
     else playground.report("not-loaded", "");
   }

@@ -28,7 +28,14 @@ impl App {
         let mut classroom = self.panels.classroom.as_deref().cloned().unwrap_or_default();
         let position_before = lesson_position(&classroom);
         self.panels.share_status = ShareStatus::Nothing;
+        let saves_lesson = matches!(
+            intent,
+            LessonIntent::AddMoment | LessonIntent::AddToMine(_) | LessonIntent::Edit(_) | LessonIntent::Save
+        );
         let navigation = self.apply_lesson_intent(ctx, &mut classroom, intent);
+        if saves_lesson {
+            ctx.props().script.notify("lesson-saved", &());
+        }
         if self.appearance.is_full_page && lesson_position(&classroom) != position_before {
             classroom.store_progress();
         }

@@ -97,6 +97,7 @@ fn menu(props: &Props, own_lesson: &Lesson) -> Html {
                 { button(ui, Some("plain"), &words::clear(), LessonIntent::Edit(Edit::Clear)) }
             </div>
             { solutions(props, own_lesson) }
+            <p class="hint" hidden={is_empty}>{ words::keep_a_file().text(ui.locale) }</p>
             <div class="shared lesson-status" role="status">{ status_line(props) }</div>
             { other_lessons(props) }
             <div class="ways">

@@ -1,8 +1,8 @@
-// The scripts that the user has edited. They are kept in the browser, so that neither a reload nor opening another
-// script loses one.
+// The scripts that the user has edited. They are kept in the browser until the user deletes them.
 //
-// The list of drafts is in local storage, which all tabs share. Each tab also keeps its open draft in session storage.
-// Either storage can be blocked, full or damaged, so every access tolerates failure.
+// The list of drafts is in local storage, which all tabs share. Each tab also keeps its open draft in session storage,
+// along with any drafts that local storage has refused. Either storage can be blocked, full or damaged, so every access
+// tolerates failure.
 
 /**
  * @typedef {object} Draft
@@ -11,39 +11,79 @@
  * @property {string} playable The last version that could be played, which is what the page shows.
  */
 
+/**
+ * A version of a draft that only this tab has.
+ * @typedef {object} Unshared
+ * @property {Draft} draft
+ * @property {string} sharedText The text that it was meant to replace in local storage.
+ */
+
 const STORAGE_KEY = "raft-playground-drafts";
-const DRAFTS_MAX = 20;
+const UNSHARED_KEY = "raft-playground-unshared-drafts";
+
+/** @type {Unshared[]} */
+let unshared = readList(() => sessionStorage.getItem(UNSHARED_KEY)).filter((entry) => isDraft(entry?.draft));
 
 const randomId = () => crypto.getRandomValues(new Uint32Array(2)).join("-");
 
 /** @param {string} text */
 export const newDraft = (text) => ({ id: randomId(), text, playable: text });
 
-/**
- * Returns the drafts, latest first. Other tabs write to the same list.
- * @returns {Draft[]}
- */
+/** Returns the drafts, latest first. Other tabs write to the same list. */
 export function storedDrafts() {
-  const drafts = tryReadJson(() => localStorage.getItem(STORAGE_KEY));
-  return Array.isArray(drafts) ? drafts.filter(isDraft) : [];
+  const own = unshared.map(({ draft }) => draft);
+  return [...own, ...sharedDrafts().filter(({ id }) => !isUnshared(id))];
 }
 
 /**
- * Stores the next version of a draft. If another tab has changed that draft in the meantime, both versions are kept.
- * Returns the new version, and whether the browser has stored it.
+ * A draft as it is stored now. The user may have gone on typing since it was read, in this tab or in another.
+ * @param {Draft} draft
+ */
+export const latestVersion = (draft) => storedDrafts().find(({ id }) => id === draft.id) ?? draft;
+
+/**
+ * Whether this draft's latest version will be lost when the tab is closed.
+ * @param {string} id
+ */
+export const isUnshared = (id) => unshared.some(({ draft }) => draft.id === id);
+
+/**
+ * Stores the next version of a draft, and returns it. If another tab has changed that draft in the meantime, both
+ * versions are kept.
  * @param {Draft} before The version that this tab last saw.
- * @param {Partial<Draft>} changes
+ * @param {Partial<Draft>} [changes]
  */
 export function storeDraft(before, changes) {
-  const stored = storedDrafts();
-  const isChangedElsewhere = stored.some(({ id, text }) => id === before.id && text !== before.text);
+  const shared = sharedDrafts();
+  const sharedText = unshared.find(({ draft }) => draft.id === before.id)?.sharedText ?? before.text;
+  const isChangedElsewhere = shared.some(({ id, text }) => id === before.id && text !== sharedText);
   const draft = { ...before, ...changes, id: isChangedElsewhere ? randomId() : before.id };
 
-  // Move the draft to the front, and drop the oldest drafts beyond the limit.
-  const others = stored.filter(({ id }) => id !== draft.id);
-  const drafts = [draft, ...others].slice(0, DRAFTS_MAX);
-  const isStored = tryWrite(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(drafts)));
-  return { draft, isStored };
+  const isShared = share([draft, ...shared.filter(({ id }) => id !== draft.id)]);
+  const others = unshared.filter((entry) => entry.draft.id !== before.id);
+  setUnshared(isShared ? others : [{ draft, sharedText }, ...others]);
+  return draft;
+}
+
+/** @param {string} id */
+export function deleteDraft(id) {
+  share(sharedDrafts().filter((draft) => draft.id !== id));
+  setUnshared(unshared.filter(({ draft }) => draft.id !== id));
+  // There may be room for the others now.
+  for (const { draft } of [...unshared].reverse()) storeDraft(draft);
+}
+
+/** @returns {Draft[]} */
+const sharedDrafts = () => readList(() => localStorage.getItem(STORAGE_KEY)).filter(isDraft);
+
+/** @param {Draft[]} drafts */
+const share = (drafts) => tryWrite(() => localStorage.setItem(STORAGE_KEY, JSON.stringify(drafts)));
+
+/** @param {Unshared[]} entries */
+function setUnshared(entries) {
+  unshared = entries;
+  if (entries.length > 0) tryWrite(() => sessionStorage.setItem(UNSHARED_KEY, JSON.stringify(entries)));
+  else tryWrite(() => sessionStorage.removeItem(UNSHARED_KEY));
 }
 
 /**
@@ -52,7 +92,7 @@ export function storeDraft(before, changes) {
  */
 export function loadOpenDraft(key) {
   const draft = tryReadJson(() => sessionStorage.getItem(key));
-  return isDraft(draft) ? draft : undefined;
+  return isDraft(draft) ? latestVersion(draft) : undefined;
 }
 
 /**
@@ -78,11 +118,29 @@ export function titleOf({ text }, isChinese) {
 }
 
 /**
+ * The name of a script's file, such as `one-write.raft` for "One write". Its images add their extension to that.
+ * @param {string} title
+ */
+export function fileNameOf(title) {
+  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ["figure"];
+  return `${words.join("-")}.raft`;
+}
+
+/**
  * @param {any} draft
  * @returns {draft is Draft}
  */
 function isDraft(draft) {
   return ["id", "text", "playable"].every((field) => typeof draft?.[field] === "string");
+}
+
+/**
+ * @param {() => string | null} get
+ * @returns {any[]}
+ */
+function readList(get) {
+  const list = tryReadJson(get);
+  return Array.isArray(list) ? list : [];
 }
 
 /**

@@ -16,6 +16,7 @@ import { download } from "../../element/sharing/download.js";
 import { imageOf } from "../../element/sharing/raster.js";
 import { fileTag, wordsOf } from "../../element/words.js";
 import { button, html } from "../../element/dom.js";
+import { fileNameOf } from "./drafts.js";
 
 /** @typedef {{ title: string, lang: string, canSave: boolean }} Details */
 
@@ -67,11 +68,7 @@ export class FigurePane {
   async show(script, { title, lang, canSave }) {
     // The playground is still reporting that it has played the script, and can lend it only afterwards.
     await Promise.resolve();
-    const name = title
-      .toLowerCase()
-      .match(/[\p{L}\p{N}]+/gu)
-      ?.join("-");
-    const file = { name: `${name ?? "figure"}.raft`, svg: "", script, lang };
+    const file = { name: fileNameOf(title), svg: "", script, lang };
     this.#file = file;
     this.markOutdated();
     this.#clipFacts.textContent = "";
