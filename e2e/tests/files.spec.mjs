@@ -24,7 +24,9 @@ isolated("the page reads files as the command-line tools do", async ({ page }) =
 
   // A mistake is reported in the page's language.
   await dropFile(page, "Title: t\nlatency: 10");
-  await expect(host.getByRole("alert")).toContainText(zh("mistakes.at_column", 2, 12, zh("mistakes.no_unit", "10")));
+  const editor = host.locator(".editor");
+  await expect(editor.getByRole("status")).toContainText(zh("editor.in_line", 2, zh("mistakes.no_unit", "10")));
+  await editor.getByRole("button", { name: zh("editor.close") }).click();
 
   // A scenario in GBK, whose text also resembles a link and a trace, and has a word too long for one line.
   const gbk = [0xd1, 0xa1, 0xbe, 0xd9]; // 选举

@@ -35,6 +35,7 @@ export async function openFile(file, opener) {
   return opener.openShortFile({
     bytes,
     isClassList: false,
+    hasScenarioName: hasScenarioName(file),
     decode: decoderOf(bytes),
     scenario: (text) => opener.openScenario(text),
     other(text, encoding) {
@@ -92,13 +93,16 @@ async function isImage(file) {
   return /^image\/(png|jpeg|gif|webp)$/.test(file.type) || (/^\s*</.test(beginning) && /<svg\s/.test(beginning));
 }
 
+/** @param {File} file */
+const hasScenarioName = (file) => /\.raft$/i.test(file.name);
+
 /**
  * Guesses from the name and the beginning, for a file that is too large to parse. A trace contains JSON.
  * @param {File} file
  */
 async function isScenario(file) {
   const beginning = await beginningOf(file);
-  return /\.raft$/i.test(file.name) || (TITLE.test(beginning) && !beginning.includes("{"));
+  return hasScenarioName(file) || (TITLE.test(beginning) && !beginning.includes("{"));
 }
 
 /**

@@ -104,6 +104,16 @@ impl App {
         script.notify("edit", &[id, source.as_deref().unwrap_or_default()]);
     }
 
+    /// Asks the JavaScript to open a file's scenario in the editor, which then shows any mistakes. Returns whether that
+    /// is possible: an embed and lecture mode have no editor, and a scenario without an `id` is too long for it.
+    pub(super) fn try_edit_file(&self, script: &ElementScript, id: &str) -> bool {
+        let can_edit = self.appearance.can_edit() && !id.is_empty();
+        if can_edit {
+            script.notify("edit", &[id, ""]);
+        }
+        can_edit
+    }
+
     pub(super) fn update_editor(&mut self, ctx: &Context<App>, msg: Msg) {
         let script = &ctx.props().script;
         let lang = self.ui.locale.lang;

@@ -30,6 +30,8 @@ pub(crate) struct Examples {
     pub(super) played: Option<Rc<Example>>,
     /// A note about the file being opened, shown once the file has been played.
     pub(crate) file_note: Option<Text>,
+    /// Whether the next scenario to be played comes from a file that the user has opened.
+    pub(crate) awaits_file: bool,
 }
 
 #[derive(Clone, PartialEq)]
@@ -58,8 +60,10 @@ pub(crate) enum Msg {
     Played(Box<PlayedExample>, Option<Position>),
     /// Opens the built-in example with this ID.
     Open(String, Position),
-    /// Sets the note for the scenario file that is about to be played, such as which encoding was guessed.
-    FileNote(Option<Text>),
+    /// A scenario file is about to be played. It may have a note, such as which encoding was guessed.
+    FileRead(Option<Text>),
+    /// The scenario with this ID has a mistake that keeps it from being played.
+    Unplayable(Rc<str>, Text, Option<Position>),
 }
 
 /// Where to open an example.
@@ -72,6 +76,8 @@ pub(crate) struct Position {
     pub(crate) proof: Option<String>,
     /// The index of the question to answer first.
     pub(crate) question: Option<usize>,
+    /// Whether the scenario comes from the user's own file, so that it may also open in the editor.
+    pub(crate) is_from_file: bool,
 }
 
 impl Position {
@@ -82,6 +88,7 @@ impl Position {
             us: at.map(|us| us as u64),
             proof,
             question: None,
+            is_from_file: false,
         }
     }
 

@@ -15,6 +15,7 @@ pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
     let bytes = property(&file, "bytes").unchecked_into::<Uint8Array>().to_vec();
     let likely_encoding = property(&file, "guess").as_string().unwrap_or_default();
     let is_class_list = property(&file, "isClassList").is_truthy();
+    let has_scenario_name = property(&file, "hasScenarioName").is_truthy();
     let decoder = |encoding: &str, _: &[u8]| call_method(&file, "decode", encoding)?.as_string();
     let identified = if is_class_list {
         Ok(OpenedFile::as_text(&bytes, &decoder, &likely_encoding))
@@ -23,10 +24,10 @@ pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
     };
 
     match identified {
-        Ok((OpenedFile::Scenario(text), guessed_encoding)) => {
-            let note = guessed_encoding.map(|encoding| problems::guessed_encoding(&encoding));
-            runner.finish(Msg::Examples(examples::Msg::FileNote(note)));
-            call_method(&file, "scenario", &text);
+        Ok((OpenedFile::Scenario(text), guessed_encoding)) => open_scenario(&file, &text, guessed_encoding, runner),
+        // A script can have so many mistakes that only its name gives it away.
+        Ok((OpenedFile::Other(text), guessed_encoding)) if has_scenario_name && !text.trim().is_empty() => {
+            open_scenario(&file, &text, guessed_encoding, runner);
         }
         Ok((OpenedFile::Other(text), guessed_encoding)) => {
             let method: Function = property(&file, "other").unchecked_into();
@@ -38,6 +39,12 @@ pub(super) async fn identify(file: JsValue, runner: JobRunner<Msg>) {
         }
         Err(why) => runner.finish(Msg::Failed(why)),
     }
+}
+
+fn open_scenario(file: &JsValue, text: &str, guessed_encoding: Option<String>, runner: JobRunner<Msg>) {
+    let note = guessed_encoding.map(|encoding| problems::guessed_encoding(&encoding));
+    runner.finish(Msg::Examples(examples::Msg::FileRead(note)));
+    call_method(file, "scenario", text);
 }
 
 fn property(file: &JsValue, name: &str) -> JsValue {

@@ -37,8 +37,19 @@ impl App {
         match msg {
             // The library is requested below.
             examples::Msg::Load => {}
-            examples::Msg::FileNote(note) => {
+            examples::Msg::FileRead(note) => {
                 self.examples.file_note = note;
+                self.examples.awaits_file = true;
+                return;
+            }
+            examples::Msg::Unplayable(id, problem, position) => {
+                let is_from_file = position.is_some_and(|position| position.is_from_file);
+                if is_from_file && self.try_edit_file(script, &id) {
+                    let note = self.examples.file_note.take();
+                    self.report_problems(ctx, note.into_iter().collect());
+                } else {
+                    ctx.link().send_message(Msg::Failed(problem));
+                }
                 return;
             }
             examples::Msg::Arrived(lang, library) => {
@@ -48,7 +59,8 @@ impl App {
                     script.report_error(&problems::examples_not_loaded().text(self.ui.locale));
                 }
             }
-            examples::Msg::Play(Some(scenario), position) => {
+            examples::Msg::Play(Some(scenario), mut position) => {
+                position.is_from_file = std::mem::take(&mut self.examples.awaits_file);
                 self.cancel_loading();
                 self.examples.remember_scenario(scenario.clone(), self.ui.locale.lang);
                 self.play_scenario(ctx, scenario, Some(position));
@@ -111,10 +123,15 @@ impl App {
         if let Some(warnings) = played.note_in(self.ui.locale.lang) {
             ctx.props().script.notify("warning", &warnings);
         }
+        // An open editor follows the file, or it would go on showing another script beside the file's cluster.
+        let is_from_file = position.as_ref().is_some_and(|position| position.is_from_file);
+        let needs_editor = is_from_file && (played.failure.is_some() || self.panels.is_editing);
+        let is_in_editor = needs_editor && self.try_edit_file(&ctx.props().script, &played.example.id);
+        let failure = if is_in_editor { None } else { played.failure };
         let example = Rc::new(played.example);
         self.examples.played = Some(Rc::clone(&example));
         let note = self.examples.file_note.take();
-        let problems: Rc<[_]> = played.failure.into_iter().chain(note).collect();
+        let problems: Rc<[_]> = failure.into_iter().chain(note).collect();
         // Reporting an empty list clears the alerts. That must not hide an embed's alert about its invalid attributes.
         let shows_attribute_problems =
             !self.appearance.is_full_page && self.alerts.problems == ctx.props().options.problems;

@@ -18,13 +18,13 @@ pub(super) async fn play(
     mut runner: JobRunner<Msg>,
 ) {
     let played = match ScenarioRun::with_names(&scenario.text, locale.names) {
-        Ok(scenario_run) => run(scenario_run, scenario.id, locale.lang, &mut runner).await,
+        Ok(scenario_run) => run(scenario_run, scenario.id.clone(), locale.lang, &mut runner).await,
         Err(mistake) => Err(mistake),
     };
     match played {
         Ok(Some(played)) => runner.finish(Msg::Examples(examples::Msg::Played(played, position))),
         Ok(None) => {}
-        Err(problem) => runner.finish(Msg::Failed(problem)),
+        Err(problem) => runner.finish(Msg::Examples(examples::Msg::Unplayable(scenario.id, problem, position))),
     }
 }
 
