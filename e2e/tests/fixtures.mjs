@@ -56,11 +56,20 @@ export const test = isolated.extend({
     await sharedPage.unrouteAll();
     await sharedPage.emulateMedia({ colorScheme: null, forcedColors: null, reducedMotion: null });
     await sharedPage.mouse.move(0, 0);
-    if (sharedPage.url().startsWith("http")) await sharedPage.evaluate(() => localStorage.clear());
+    if (sharedPage.url().startsWith("http")) await sharedPage.evaluate(clearStorage);
     // Only the full page is reused. Any other could go on loading files, which the next test's watch would see.
     if (!isFullPage(sharedPage)) await sharedPage.goto("about:blank");
   },
 });
+
+function clearStorage() {
+  // Make embeds save their work now. They would otherwise do so when the page is left.
+  document.dispatchEvent(new Event("visibilitychange"));
+  localStorage.clear();
+  for (const key of Object.keys(sessionStorage)) {
+    if (key.startsWith("raft-playground-work")) sessionStorage.removeItem(key);
+  }
+}
 
 export const isFullPage = (page) => /\/index\.html([?#]|$)/.test(page.url());
 

@@ -33,6 +33,7 @@ import { Opener } from "./opening/opener.js";
 import { isDefaultCluster, readOptions } from "./api/options.js";
 import { prepareToPrint } from "./sharing/print.js";
 import { loadProgram, loadTexts, panicMessage } from "./loading/program.js";
+import { SavedWork } from "./host/saved-work.js";
 import { Shadow, createBox } from "./host/shadow.js";
 import { instances } from "./host/sheets.js";
 import { makeSingleTabStop } from "./host/tab-stop.js";
@@ -96,6 +97,7 @@ export class Lifecycle {
    */
   renderer;
   opener = new Opener(this);
+  #savedWork = new SavedWork(this);
   /**
    * A removed element's state and the calls made since. Both are applied when the element is reattached.
    * @type {DetachedState | undefined}
@@ -342,6 +344,7 @@ export class Lifecycle {
     this.#reveal();
     this.#stage = "ready";
     attachLessonListeners(this);
+    if (!this.isPage) this.#savedWork.start();
     if (panicMessage) return;
 
     for (const act of this.detachedState?.pendingCalls ?? []) act();
@@ -375,6 +378,7 @@ export class Lifecycle {
       return;
     }
     this.detachedState = this.#saveState(playground);
+    this.#savedWork.stop();
 
     abortCommands(this);
     playground.stop();

@@ -180,6 +180,8 @@ export class Playground {
   /** Serializes what the page shows, for `returnTo`. */
   visit(): string;
   returnTo(visit: string): void;
+  /** The open puzzle or homework and the reader's work on it, for `restoreVisit`. Undefined if neither is open. */
+  work(): string | undefined;
   /** Offers to reload the page. */
   outdated(): void;
   connected(connected: boolean): void;
@@ -223,6 +225,8 @@ export interface ShortFile {
   guess: string;
   /** Whether the class list is open, so that any text is meant for it. */
   isClassList: boolean;
+  /** Whether the name ends in `.raft`. */
+  hasScenarioName?: boolean;
   /** Decodes the file. Throws if it is not valid in that encoding. */
   decode(label: string): string;
   scenario(text: string): unknown;
@@ -264,6 +268,8 @@ export type Notice =
   | ["line", number]
   // The user wants to check a class's links.
   | ["class", null]
+  // The user has changed their own lesson, which stores it, or has saved it to a file.
+  | ["lesson-saved", null]
   // The cluster is about to be replaced. The text is what `visit` returned.
   | ["leaving", string]
   | ["chosen", Choice]

@@ -1,12 +1,14 @@
-//! Finds the next puzzle and reports solved ones.
+//! Finds the next puzzle, reports solved ones, and serializes the work that an embed keeps for a reload.
 
 use std::rc::Rc;
 
-use playground_session::model::example::{Example, ExampleOrigin, NEXT_PUZZLE};
+use playground_session::lesson::Visit;
+use playground_session::model::example::{Example, ExampleKind, ExampleOrigin, NEXT_PUZZLE};
 use playground_session::model::library::Library;
 use playground_session::session::Session;
 use serde::Serialize;
 
+use super::App;
 use super::element_script::ElementScript;
 use crate::ui::solved::Solved;
 
@@ -41,4 +43,31 @@ pub(super) fn report(session: &mut Session, script: &ElementScript, is_full_page
         Solved::record(puzzle, moves, is_full_page);
     }
     script.notify("solved", &SolvedEvent { puzzle, moves, code });
+}
+
+impl App {
+    /// The open puzzle or homework with the reader's moves, name and answer, as a serialized [`Visit`]. Returns `None`
+    /// if neither is open.
+    pub(crate) fn work(&self) -> Option<String> {
+        if let Some(visit) = &self.loading_visit {
+            return Some(visit.to_string());
+        }
+        let classroom = self.panels.classroom.as_deref().cloned().unwrap_or_default();
+        let progress = classroom.progress;
+        let is_homework = progress
+            .as_ref()
+            .is_some_and(|progress| progress.lesson().is_homework());
+        // Only a puzzle with an ID can be reopened.
+        let open = self.scene().example.as_ref();
+        let is_puzzle = open.is_some_and(|open| open.kind == ExampleKind::Puzzle && !open.example.id.is_empty());
+        if !is_homework && !is_puzzle {
+            return None;
+        }
+        let visit = Visit {
+            progress,
+            hand_in: classroom.hand_in,
+            ..self.read(|session, scene, _| Visit::of(session, scene))
+        };
+        Some(visit.write())
+    }
 }

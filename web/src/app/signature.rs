@@ -1,4 +1,4 @@
-//! Remembers the name and the ID with which this browser's user hands in homework. An embed stores nothing.
+//! Remembers the name and the ID with which this browser's user hands in homework. An embed does not.
 
 use playground_session::lesson::HandIn;
 use playground_session::model::example::OpenExample;

@@ -126,6 +126,12 @@ impl Playground {
         self.with_app(App::visit).unwrap_or_default()
     }
 
+    /// Serializes the open puzzle or homework, if there is one, for `restoreVisit`.
+    pub fn work(&self) -> Option<String> {
+        queue::run_now();
+        self.with_app(App::work)?
+    }
+
     /// Restores a state that `visit` returned earlier.
     #[wasm_bindgen(js_name = returnTo)]
     pub fn return_to(&self, visit: &str) {
