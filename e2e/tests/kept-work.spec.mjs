@@ -130,8 +130,8 @@ test("a file with a mistake opens in the editor, and so does any script while th
   await expect(status).toContainText(t("editor.in_line", 4, ANY));
   await expect(playground.host.getByRole("alert"), "the mistake is shown only once").toHaveCount(0);
   await type("# edited");
-  await drop(text, "titel: Hardly a script");
-  await expect(text).toHaveText("titel: Hardly a script");
+  await drop(text, "name: Hardly a script");
+  await expect(text).toHaveText("name: Hardly a script");
   await drop(text, script("Corrected"));
   await expect(text).toContainText("Corrected");
   await expect(status).toContainText(t("editor.works"));

@@ -291,7 +291,10 @@ test("the page links to the tutorial, which works offline after one visit", asyn
 
 test("the tutorial works offline on a host that redirects `learn.html` to `learn`", async ({ browser, baseURL }) => {
   const host = createServer(async ({ url }, response) => {
-    if (url.endsWith(".html")) return response.writeHead(302, { location: url.replace(/(index)?\.html$/, "") }).end();
+    if (url.endsWith(".html")) {
+      response.writeHead(302, { location: url.replace(/(index)?\.html$/, "") }).end();
+      return;
+    }
     let file = await fetch(new URL(url, baseURL));
     if (!file.ok) file = await fetch(new URL(`${url}.html`, baseURL));
     response.writeHead(file.status, { "content-type": file.headers.get("content-type"), "cache-control": "no-store" });

@@ -203,8 +203,8 @@ fn section(props: &Props, chapter: &Chapter, starts_open: bool) -> Html {
 
 /// Returns the intent that restores the erased progress. The clicked button will disappear, so it passes the focus on.
 fn restore_progress(event: &MouseEvent) -> Intent {
-    let chapter = dom::closest(event, "details");
-    if let Some(erase) = chapter.and_then(|chapter| dom::find(&chapter, ".erase")) {
+    let list = dom::closest(event, ".examples");
+    if let Some(erase) = list.and_then(|list| dom::find(&list, ".erase")) {
         dom::focus_without_scrolling(&erase);
     }
     Intent::RestoreProgress
