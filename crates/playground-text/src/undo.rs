@@ -29,5 +29,6 @@ crate::texts! {
     transfer(server) = "transfer leadership to {server:name}", "向 {server:name} 移交领导权";
     rule = "toggle a rule", "开关规则";
     option = "change an option", "更改选项";
+    start_again = "start again", "重新开始";
     new_cluster = "new cluster", "新建集群";
 }

@@ -4,6 +4,8 @@
 //! dropped. One of the earlier clusters can be the *home*: the user's own cluster, while an example or a row of the
 //! failure table is open.
 
+use std::mem;
+
 use raft_sim::{Moment, Recording, Timeline};
 
 use super::first_steps::FirstSteps;
@@ -17,6 +19,8 @@ pub(crate) struct Clusters {
     row: Vec<Cluster>,
     /// How many of them come before the cluster on screen.
     earlier: usize,
+    /// Set while undo has led to the home, so that it is the home again after a redo.
+    home_on_screen: Option<SavedHome>,
 }
 
 /// A cluster, with what the user has done in it.
@@ -54,7 +58,11 @@ impl Clusters {
 
     /// Call this when the user has gone another way. Redo then leads only to the clusters with their work.
     pub(crate) fn forget_later(&mut self) {
-        let later = self.row.split_off(self.earlier);
+        let mut later = self.row.split_off(self.earlier);
+        self.home_on_screen = None;
+        for cluster in &mut later {
+            cluster.home = None;
+        }
         self.row.extend(later.into_iter().filter(|cluster| !cluster.can_go()));
     }
 
@@ -87,17 +95,19 @@ impl Clusters {
     /// Hands the cluster at `index` to `show`, which returns the one that was on screen. The row keeps its order.
     pub(crate) fn go_to(&mut self, index: usize, show: impl FnOnce(Cluster) -> Cluster) {
         let mut cluster = self.row.remove(index);
-        if index < self.earlier {
-            // The next redo must lead back.
+        let goes_back = index < self.earlier;
+        if goes_back {
+            // The next redo must lead to the cluster that is being left.
             cluster.undo_stack.forget_undone();
-            self.row.insert(self.earlier - 1, show(cluster));
+        }
+        let home = mem::replace(&mut self.home_on_screen, cluster.home.take());
+        let left = Cluster { home, ..show(cluster) };
+        if goes_back {
+            self.row.insert(self.earlier - 1, left);
             self.earlier = index;
         } else {
-            self.row.insert(self.earlier, show(cluster));
+            self.row.insert(self.earlier, left);
             self.earlier = index + 1;
-        }
-        for later in &mut self.row[self.earlier..] {
-            later.home = None;
         }
         self.free_distant();
     }
@@ -119,6 +129,7 @@ impl Clusters {
     }
 
     pub(crate) fn forget_home(&mut self) {
+        self.home_on_screen = None;
         for cluster in &mut self.row {
             cluster.home = None;
         }
@@ -146,10 +157,6 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn has_work(&self) -> bool {
-        self.undo_stack.has_work()
-    }
-
     pub(crate) fn into_parts(mut self) -> (Timeline, UndoStack, FirstSteps) {
         if self.timeline.moment() != self.cursor {
             self.timeline.seek(self.cursor);
@@ -158,6 +165,6 @@ impl Cluster {
     }
 
     fn can_go(&self) -> bool {
-        !self.has_work() && self.home.is_none()
+        !self.undo_stack.has_work() && self.home.is_none()
     }
 }

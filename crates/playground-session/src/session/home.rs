@@ -34,11 +34,20 @@ impl Session {
     /// Returns to the cluster that a code describes, if it is still in memory, and says whether it is. Opening the code
     /// instead would lose the cluster's branches and its undo history.
     pub fn return_to(&mut self, code: &str) -> bool {
-        let code = Code::decode(code).ok();
-        let Some(index) = code.and_then(|code| self.bench.clusters.find(&code.recording, code.moment)) else {
+        let Ok(Code { recording, moment, .. }) = Code::decode(code) else {
             return false;
         };
-        self.return_to_cluster(index);
+        let is_on_screen = self.example.open().is_none()
+            && self.bench.undo_stack.has_changes()
+            && *self.timeline().recording() == recording
+            && moment <= self.timeline().end();
+        if let Some(index) = self.bench.clusters.find(&recording, moment) {
+            self.return_to_cluster(index);
+        } else if is_on_screen {
+            self.bench.playhead.jump_to(moment);
+        } else {
+            return false;
+        }
         self.bench.clusters.forget_home();
         self.update(Action::Pause);
         true
@@ -152,6 +161,40 @@ mod tests {
         session.update(Action::Reset { seed: 5 });
         session.update(Action::Undo);
         assert_eq!(session.scene().first_steps, before);
+    }
+
+    #[test]
+    fn redo_into_an_example_makes_the_cluster_the_home_again() {
+        let mut session = session_with_branches();
+        let code = session.code();
+        open_example(&mut session, "roles");
+        open_example(&mut session, "split-vote");
+        for action in [
+            Action::Undo,
+            Action::Undo,
+            Action::Redo,
+            Action::Redo,
+            Action::CloseExample,
+        ] {
+            session.update(action);
+        }
+        assert_eq!(session.code(), code);
+    }
+
+    #[test]
+    fn a_code_of_the_cluster_on_screen_keeps_its_branches() {
+        let mut session = session_with_branches();
+        let code = session.code();
+        session.update(Action::SeekTo { us: 0 });
+        assert!(session.return_to(&code));
+        assert_eq!((session.code(), session.scene().branches), (code, 1));
+    }
+
+    #[test]
+    fn a_reload_leaves_no_opening_to_undo_to() {
+        let mut reloaded = Session::opening_result();
+        reloaded.open_code(&session_with_branches().code()).unwrap();
+        assert_eq!(reloaded.scene().undo, None);
     }
 
     #[test]

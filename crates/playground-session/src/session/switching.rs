@@ -64,12 +64,19 @@ impl Session {
 
     /// Shows the history in a code as if the user had branched off the open example. An invalid code is ignored.
     pub fn leave_example_for(&mut self, code: &str) {
-        let Ok((mut session, _)) = Session::with_code(code) else {
+        let Ok(Code { recording, moment, .. }) = Code::decode(code) else {
             return;
         };
-        session.example = std::mem::take(&mut self.example);
-        session.example.forget_closed();
-        self.take_over(session);
+        // After the browser's Back and Forward, that cluster is still in memory with its branches.
+        if let Some(index) = self.bench.clusters.find(&recording, moment)
+            && self.bench.clusters.home().is_none_or(|(home, _)| home < index)
+        {
+            self.bench.go_to_cluster(index);
+        } else if let Ok((mut session, _)) = Session::with_code(code) {
+            session.example = std::mem::take(&mut self.example);
+            self.take_over(session);
+        }
+        self.example.forget_closed();
         self.in_example(|open, bench| open.recover_bookmark(bench.timeline()));
         self.update(Action::Pause);
     }

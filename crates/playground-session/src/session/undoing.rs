@@ -9,13 +9,13 @@ impl Session {
     /// What undo would revert.
     pub(super) fn undo_name(&self) -> Option<Text> {
         let change = self.bench.undo_stack.undo_name(self.timeline().recording());
-        change.or_else(|| self.previous_cluster().map(|_| words::new_cluster()))
+        change.or_else(|| self.previous_cluster().map(|_| self.cluster_change_name()))
     }
 
     /// What redo would bring back.
     pub(super) fn redo_name(&self) -> Option<Text> {
         let change = self.bench.undo_stack.redo_name();
-        change.or_else(|| self.bench.clusters.next().map(|_| words::new_cluster()))
+        change.or_else(|| self.bench.clusters.next().map(|_| self.cluster_change_name()))
     }
 
     /// Undoes the user's last change, and goes to where it was made.
@@ -42,10 +42,22 @@ impl Session {
 
     /// One undo too many must not leave a puzzle.
     fn previous_cluster(&self) -> Option<usize> {
-        let attempt = self.example.attempt();
-        if attempt.is_some_and(|attempt| attempt.is_about(self.timeline().recording())) {
+        if self.shows_attempt() && !self.bench.undo_stack.follows_attempt {
             return None;
         }
         self.bench.clusters.previous()
+    }
+
+    fn cluster_change_name(&self) -> Text {
+        if self.shows_attempt() {
+            words::start_again()
+        } else {
+            words::new_cluster()
+        }
+    }
+
+    fn shows_attempt(&self) -> bool {
+        let attempt = self.example.attempt();
+        attempt.is_some_and(|attempt| attempt.is_about(self.timeline().recording()))
     }
 }

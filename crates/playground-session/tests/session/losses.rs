@@ -125,15 +125,15 @@ impl User {
 
 #[test]
 fn nothing_is_lost() {
-    check_histories_stay_reachable(0..2);
-    check_redo_reverts_undo(0..6);
+    check_histories_stay_reachable(0..1);
+    check_redo_reverts_undo(0..3);
 }
 
 #[test]
 #[ignore = "slow"]
 fn nothing_is_lost_with_many_seeds() {
-    check_histories_stay_reachable(2..40);
-    check_redo_reverts_undo(6..200);
+    check_histories_stay_reachable(1..40);
+    check_redo_reverts_undo(3..200);
 }
 
 fn check_histories_stay_reachable(seeds: Range<u64>) {

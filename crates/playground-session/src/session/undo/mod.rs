@@ -27,10 +27,12 @@ pub(crate) struct UndoStack {
     is_change_open: bool,
     /// For each undo, the change's name and the state that redo returns to. Oldest first.
     undone: Vec<(Text, State)>,
-    /// The moments of the random faults' commands, in any branch.
+    /// The moments of the random faults' commands in any branch, except those at which the user has acted in another.
     random_turns: BTreeSet<Moment>,
     /// Whether the cluster came with commands that the user may have made, as after a reload.
     is_inherited: bool,
+    /// Whether the user has started a puzzle again, so that the previous cluster is their previous attempt.
+    pub(crate) follows_attempt: bool,
 }
 
 #[derive(Debug)]
@@ -97,8 +99,11 @@ impl UndoStack {
     pub(crate) fn record_random(&mut self, command: Command, playhead: &mut Playhead) {
         self.begin();
         playhead.record(command);
-        let last = playhead.timeline().recording().commands.last();
-        self.random_turns.extend(last.map(|&(moment, _)| moment));
+        if let Some(&(moment, _)) = playhead.timeline().recording().commands.last()
+            && self.changes.iter().all(|change| change.first_moment != moment)
+        {
+            self.random_turns.insert(moment);
+        }
     }
 
     /// The commands of the current action, if it has any.

@@ -159,13 +159,7 @@ fn only_branches_without_the_users_commands_are_dropped() {
     session.update(Action::WriteNext);
     let written = session.timeline().recording().clone();
     session.update(Action::SeekTo { us: 500_000 });
-    for _ in 0..30 {
-        session.update(Action::Toggle { server: 3 });
-        advance_us(&mut session, 500_000);
-        session.update(Action::SeekTo {
-            us: session.now_us() - 200_000,
-        });
-    }
+    leave_empty_branches(&mut session);
     let branches = session.timeline().branches();
     assert_eq!(branches.len(), 1 + super::SPARE_BRANCHES_MAX);
     assert_eq!(branches[0].recording, written);
@@ -195,4 +189,44 @@ fn a_new_change_ends_redo_except_for_a_cluster_with_work() {
         session.update(Action::Crash { server: 2 });
         assert_eq!(session.scene().redo.as_ref().map(|redo| redo.text(Lang::En)), redo);
     }
+}
+
+#[test]
+fn a_random_fault_at_the_moment_of_an_undone_change_does_not_endanger_its_branch() {
+    let mut session = with_leader();
+    session.update(Action::WriteNext);
+    let written = session.timeline().recording().clone();
+    session.update(Action::Undo);
+    session.update(Action::ToggleRandomFaults);
+    watch_random_faults(&mut session, 1);
+    session.update(Action::ToggleRandomFaults);
+    assert_eq!(session.timeline().recording().commands[0].0, written.commands[0].0);
+    leave_empty_branches(&mut session);
+    assert_eq!(session.timeline().branches()[0].recording, written);
+}
+
+fn leave_empty_branches(session: &mut Session) {
+    for _ in 0..30 {
+        session.update(Action::Toggle { server: 3 });
+        advance_us(session, 500_000);
+        session.update(Action::SeekTo {
+            us: session.now_us() - 200_000,
+        });
+    }
+}
+
+#[test]
+fn starting_a_puzzle_again_can_be_undone_but_opening_it_cannot() {
+    let mut session = with_leader();
+    let example = playground_view::library(Lang::En).find("next-in-line").unwrap();
+    session.update(Action::OpenExample { example, stop: 0 });
+    session.update(Action::Toggle { server: 4 });
+    let attempt = session.proof();
+    session.update(Action::GoToStop(0));
+    session.update(Action::GoToStop(0));
+    assert_eq!(undo_label(&mut session, Lang::En), "start again");
+    session.update(Action::Undo);
+    assert_eq!(session.proof(), attempt);
+    session.update(Action::Undo);
+    assert_eq!(undo_label(&mut session, Lang::En), "");
 }

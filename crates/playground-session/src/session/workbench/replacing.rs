@@ -63,7 +63,9 @@ impl Workbench {
             self.undo_stack.inherit();
         }
         let is_same_history = old.timeline().recording() == recording && !old.undo_stack.has_changes();
-        if old.is_used() && !is_same_history {
+        // A reload begins with the opening, before it restores the user's cluster.
+        let is_opening = opening::is_untouched(old.timeline().recording()) && !old.undo_stack.has_work();
+        if old.is_used() && !is_same_history && !is_opening {
             self.clusters.push(old.into_cluster());
         }
     }
@@ -78,12 +80,16 @@ impl Workbench {
     }
 
     /// Pauses at a moment of a puzzle's recording. Neither a branch nor redo leads from there to the solution.
-    pub(crate) fn show_attempt(&mut self, recording: Recording, moment: Moment) {
+    /// `replaces_attempt` says whether the cluster on screen is the user's own attempt at the same puzzle.
+    pub(crate) fn show_attempt(&mut self, recording: Recording, moment: Moment, replaces_attempt: bool) {
+        let has_work = self.undo_stack.has_work();
+        let follows_attempt = replaces_attempt && (has_work || self.undo_stack.follows_attempt);
         let old = self.begin_cluster(recording);
-        if old.has_work() {
+        self.undo_stack.follows_attempt = follows_attempt;
+        self.clusters.go_past_later();
+        if has_work {
             self.clusters.push(old);
         }
-        self.clusters.go_past_later();
         self.playhead.pause();
         self.select(Selection::Nothing);
         self.playhead.skip_to(moment);
