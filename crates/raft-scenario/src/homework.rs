@@ -25,14 +25,31 @@ pub fn without_solution(text: &str) -> Option<String> {
 }
 
 /// The text of a puzzle as someone who solves it on the page sees it. Unlike [`without_solution`], this keeps the hint,
-/// the lesson and the look. `None` if the text is not a valid puzzle with a solution.
+/// the lesson and the look. `None` if the text has no solution.
 ///
-/// If the puzzle has no names for its servers, it can use these `names`.
+/// If the puzzle has no names for its servers, it can use these `names`. A text that cannot be parsed, perhaps because
+/// it needs other names, is only cut before its solution.
 pub fn unsolved(text: &str, names: ServerNames) -> Option<String> {
-    let scenario = Scenario::parse_without_suggestions(text, names).ok()?;
+    let Ok(scenario) = Scenario::parse_without_suggestions(text, names) else {
+        return before_solution(text).map(str::to_owned);
+    };
     scenario.puzzle.as_ref()?.line?;
     let headings = [PUBLIC_HEADINGS, HELP_HEADINGS, LOOK_HEADINGS].concat();
     cut(text, &scenario, names, &headings)
+}
+
+/// The lines before `solution:`, if the text has such a line. The text need not be valid.
+pub fn before_solution(text: &str) -> Option<&str> {
+    let text = without_byte_order_mark(text);
+    let parser = Parser::new(text);
+    let mut len = 0;
+    for (number, (written, ending)) in (1..).zip(lines_with_endings(text)) {
+        if !parser.is_indented(written) && begins_with(parser.prepare_line(number, written).line(), "solution") {
+            return Some(&text[..len]);
+        }
+        len += written.len() + ending.len();
+    }
+    None
 }
 
 /// The puzzle up to its task, with only these `headings`.

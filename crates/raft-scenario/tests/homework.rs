@@ -241,3 +241,10 @@ fn a_puzzle_can_name_its_servers_without_its_solution() {
     let homework = without_solution(&format!("names: 东京, 大阪\n{task}{solution}")).unwrap();
     assert!(Scenario::parse(&homework).is_ok(), "{homework}");
 }
+
+#[test]
+fn a_puzzle_that_needs_other_names_still_loses_its_solution() {
+    let task = "title: t\ngoal: east is down\nmay: crash\nthen: say: Stop it.\n";
+    let text = format!("{task}solution:\n+1 ms: crash east\n");
+    assert_eq!(unsolved(&text, ServerNames::default()).as_deref(), Some(task));
+}

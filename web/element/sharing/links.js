@@ -91,24 +91,17 @@ export function clusterLink(element, subject, opensTable = showsFailureTable(ele
 }
 
 /**
- * The link to the open trace. It names the trace's URL if the page can fetch it, and otherwise embeds the trace. Empty
- * if the trace is too long for that.
+ * The link to the open trace, which embeds its events. If they are too long for that, it names the trace's URL. Empty
+ * if the page cannot fetch that either.
  * @param {import("../opening/opener.js").Opener} opener
  */
-export function traceLink(opener) {
+export function traceLink({ traceCode, traceUrl }) {
   const page = pageAddress();
   if (!page) return hostPageAddress();
-  const url = opener.traceUrl && new URL(opener.traceUrl, document.baseURI);
-  return url && url.origin === originOf(page)
-    ? `${page}?trace=${encodeURIComponent(url.href)}`
-    : embeddedTraceLink(opener);
+  if (traceCode) return fragmentLink(`trace=${traceCode}`);
+  const url = traceUrl && new URL(traceUrl, document.baseURI);
+  return url && url.origin === originOf(page) ? `${page}?trace=${encodeURIComponent(url.href)}` : "";
 }
-
-/**
- * A link that embeds the open trace; empty if the trace is too long.
- * @param {import("../opening/opener.js").Opener} opener
- */
-export const embeddedTraceLink = ({ traceCode }) => (traceCode ? fragmentLink(`trace=${traceCode}`) : "");
 
 /**
  * The part of a link from `#` on: the example, the puzzle or the encoded recording, followed by any homework task.

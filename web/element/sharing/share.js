@@ -6,16 +6,7 @@
 
 import { openClipDialog } from "./clips.js";
 import { openFile } from "../opening/files.js";
-import {
-  SHARED_TEXTS,
-  clusterLink,
-  currentLink,
-  embeddedTraceLink,
-  fragmentLink,
-  pageAddress,
-  subjectOf,
-  traceLink,
-} from "./links.js";
+import { SHARED_TEXTS, clusterLink, currentLink, fragmentLink, pageAddress, subjectOf, traceLink } from "./links.js";
 import { save, sourceOf } from "./save.js";
 import { copyLater, homeworkLink } from "../full-page/teaching.js";
 
@@ -46,9 +37,7 @@ export async function share(instance, kind, detail, keepsSolution) {
  */
 async function copyText({ element, playground, opener }, kind, detail, keepsSolution) {
   const isTrace = kind === "link" && opener.hasTrace;
-  const text = isTrace
-    ? embeddedTraceLink(opener) || traceLink(opener)
-    : SHARED_TEXTS[kind](element, detail, keepsSolution);
+  const text = isTrace ? traceLink(opener) : SHARED_TEXTS[kind](element, detail, keepsSolution);
   if (!text) {
     // The trace is too long for a link.
     playground?.shared("", 0);

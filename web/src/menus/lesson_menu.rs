@@ -111,7 +111,7 @@ fn menu(props: &Props, own_lesson: &Lesson) -> Html {
 /// The box for custom puzzles' solutions if the lesson has any, and a note on what its link and file give away.
 fn solutions(props: &Props, own_lesson: &Lesson) -> Html {
     let ui = &props.ui;
-    let has_box = own_lesson.has_scripted_solution(ui.locale.names);
+    let has_box = own_lesson.has_scripted_solution();
     let note = if (has_box && props.includes_solutions) || own_lesson.shows_solution(props.library.as_deref()) {
         Some(words::has_solution())
     } else {

@@ -4,11 +4,11 @@
 //! Throughout, `names` are the page's names for the servers, which a script can use without declaring them.
 
 use playground_text::ServerNames;
-use raft_scenario::{Scenario, unsolved};
+use raft_scenario::{before_solution, unsolved};
 use raft_sim::{example_name, example_text};
 
 use super::link::{FIELD, field_in, split_fields};
-use super::{Lesson, LinkTarget};
+use super::{Lesson, LinkTarget, Moment};
 
 /// A link's fragment, or just its `&lesson=…` suffix, without the solution of any custom puzzle. An attempt keeps its
 /// moves, and a step of the solution becomes the puzzle's start.
@@ -16,7 +16,7 @@ pub fn without_scripted_solutions(fragment: &str, names: ServerNames) -> String 
     let (target, fields) = split_fields(fragment);
     let target = unsolved_target(target, names).unwrap_or_else(|| target.to_owned());
     match (field_in(fields, FIELD), Lesson::in_link(fields)) {
-        (Some(code), Some(Ok(lesson))) if lesson.has_scripted_solution(names) => {
+        (Some(code), Some(Ok(lesson))) if lesson.has_scripted_solution() => {
             target + &fields.replacen(code, &lesson.without_scripted_solutions(names).encode(), 1)
         }
         _ => target + fields,
@@ -38,12 +38,9 @@ fn unsolved_id(id: &str, names: ServerNames) -> Option<String> {
 
 impl Lesson {
     /// Whether a moment is in a custom puzzle whose script has a solution.
-    pub fn has_scripted_solution(&self, names: ServerNames) -> bool {
-        self.moments.iter().any(|moment| {
-            let script = moment.custom_script();
-            let puzzle = script.and_then(|script| Scenario::parse_without_suggestions(&script, names).ok()?.puzzle);
-            puzzle.is_some_and(|puzzle| puzzle.line.is_some())
-        })
+    pub fn has_scripted_solution(&self) -> bool {
+        let mut scripts = self.moments.iter().filter_map(Moment::custom_script);
+        scripts.any(|script| before_solution(&script).is_some())
     }
 
     /// The same lesson without the solution of any custom puzzle, as in [`without_scripted_solutions`].

@@ -64,12 +64,7 @@ fn homework_has_nothing_to_show_but_can_be_solved() {
 #[test]
 fn a_lesson_knows_of_its_solutions_and_homework_has_none() {
     let [_, code] = attempt(&mut open(&played(next_in_line())));
-    let knows = |lesson: &Lesson| {
-        [
-            lesson.has_scripted_solution(ServerNames::default()),
-            lesson.shows_solution(None),
-        ]
-    };
+    let knows = |lesson: &Lesson| [lesson.has_scripted_solution(), lesson.shows_solution(None)];
     for (id, proof, expected) in [
         // The teacher's script includes its solution.
         (example_name(next_in_line()), None, [true, false]),
