@@ -89,3 +89,45 @@ test("calls wait for a long recording", async ({ page }) => {
   await expect.poll(async () => (await playground.snapshot()).nowUs).toBeGreaterThanOrEqual(20_000_000);
   await expectCrashed(playground, [2]);
 });
+
+test("command() and holds() keep their place among the other calls", async ({ page }) => {
+  const [playground] = await openHost(page, '<raft-playground example="split-vote"></raft-playground>');
+  const wasDown = await playground.host.evaluate(async (element) => {
+    element.crash(2);
+    const reset = element.command("--reset");
+    const holds = element.holds("S3 is down");
+    element.crash(3);
+    await reset;
+    return holds;
+  });
+  expect(wasDown).toBe(false);
+  await expectCrashed(playground, [3]);
+});
+
+test("an example that a later call replaces never opens", async ({ page }) => {
+  const [playground] = await openHost(page, '<raft-playground example="roles"></raft-playground>');
+  await playground.host.evaluate((element) => {
+    const code = element.getState();
+    element.example = "split-vote";
+    element.setState(code);
+    element.crash(2);
+  });
+  await expect(playground.label(2)).toContainText("crashed", { ignoreCase: true });
+  expect((await playground.snapshot()).example).toBeFalsy();
+});
+
+const PUZZLE = "title: T\ngoal: everybody is down\nmay: crash\nthen: say: Stop them all.";
+for (const attribute of ['puzzle="next-in-line"', `scenario="${PUZZLE}"`]) {
+  test(`a call acts on the work that a reload restores, with ${attribute.split("=")[0]}`, async ({ page }) => {
+    const script = `<script type="module">
+      const element = await document.querySelector("raft-playground").ready;
+      if (element.snapshot().servers[1].role === "crashed") element.crash(3);
+    </script>`;
+    const [playground] = await openHost(page, `<raft-playground ${attribute}></raft-playground>${script}`);
+    await playground.shape(2).click();
+    await expectCrashed(playground, [2]);
+    await page.reload();
+    await playground.ready();
+    await expectCrashed(playground, [2, 3]);
+  });
+}

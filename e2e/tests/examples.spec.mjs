@@ -272,11 +272,10 @@ isolated("a custom example is shared and saved with its captions", async ({ page
   await open(file);
   await expect(guide(other)).toContainText("It is only late.");
 
-  // A failed expectation is reported with its line number, 14, and the example still opens.
+  // A failed expectation opens the editor, which names its line, 14.
   await other.hurry();
   await open(Buffer.from(CUSTOM_SCRIPT.replace("say: It is only late.", "expect S3 leads")));
-  await expect(page.getByRole("alert")).toContainText(t("problems.not_as_it_says", /.*\b14\b.*/));
-  await expect(guide(other)).toContainText("What about S3?");
+  await expect(other.host.locator(".editor .status")).toContainText(t("editor.in_line", 14, ANY));
 });
 
 isolated("the link is shown as text when copying fails", async ({ page }) => {

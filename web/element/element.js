@@ -8,7 +8,7 @@ import { checkGroups, checkRule, checkServer, checkText } from "./api/arguments.
 import { attributesWith } from "./api/attributes.js";
 import { VERSION } from "./built.js";
 import { makeFile } from "./sharing/clips.js";
-import { runCommands } from "./api/commands.js";
+import { replacesContent, runCommands } from "./api/commands.js";
 import { Lifecycle } from "./lifecycle.js";
 import { parseLink } from "./opening/link-parser.js";
 import { currentLink } from "./sharing/links.js";
@@ -152,8 +152,10 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string} words
    */
   async command(words) {
-    await this.ready;
-    await runCommands(this.#lifecycle, String(words));
+    const lifecycle = this.#lifecycle;
+    const run = () => runCommands(lifecycle, String(words));
+    // Other content need not wait for what is loading.
+    await (lifecycle.isReady && replacesContent(String(words)) ? run() : lifecycle.inTurn(run));
   }
 
   /**
@@ -161,7 +163,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string} condition in the scenario language, such as "S2 is down"
    */
   holds(condition) {
-    return this.#lifecycle.whenLoaded().then(() => ask(this.#lifecycle, "holds", String(condition)));
+    return this.#lifecycle.inTurn(() => ask(this.#lifecycle, "holds", String(condition)));
   }
 
   /** The cluster's current state as a plain object. It is unrelated to Raft's log snapshots. */
@@ -192,9 +194,8 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   }
 
   /** An SVG image of this moment, including the logs. */
-  async toSVG() {
-    await this.#lifecycle.whenLoaded();
-    return this.#lifecycle.requirePlayground().svg(/* isSlide */ false);
+  toSVG() {
+    return this.#lifecycle.inTurn(() => this.#lifecycle.requirePlayground().svg(/* isSlide */ false));
   }
 
   /**

@@ -24,7 +24,7 @@ import { keepDragsInside } from "./host/drags.js";
 import { describeLoadFailure, describePanic } from "./loading/failures.js";
 import { attachPageListeners } from "./full-page/full-page.js";
 import { keepKeysInside } from "./host/keys.js";
-import { attachLessonListeners, noteArrival } from "./full-page/lessons.js";
+import { attachLessonListeners, followLessonAttribute, noteArrival } from "./full-page/lessons.js";
 import { targetKind } from "./opening/link-parser.js";
 import { pageAddress } from "./sharing/links.js";
 import { folder, loadScript } from "./loading/loader.js";
@@ -97,7 +97,7 @@ export class Lifecycle {
    */
   renderer;
   opener = new Opener(this);
-  #savedWork = new SavedWork(this);
+  savedWork = new SavedWork(this);
   /**
    * A removed element's state and the calls made since. Both are applied when the element is reattached.
    * @type {DetachedState | undefined}
@@ -189,6 +189,8 @@ export class Lifecycle {
     const { restarts, choosesHistory, onChange, onEarlyChange } = ATTRIBUTES[name] ?? {};
     if (before === value && !restarts) return;
     if (this.playground) {
+      // Restoring the reader's work on the new content needs its lesson.
+      followLessonAttribute(this, name);
       onChange?.(this, name, value);
       return;
     }
@@ -344,7 +346,7 @@ export class Lifecycle {
     this.#reveal();
     this.#stage = "ready";
     attachLessonListeners(this);
-    if (!this.isPage) this.#savedWork.start();
+    if (!this.isPage) this.savedWork.start();
     if (panicMessage) return;
 
     for (const act of this.detachedState?.pendingCalls ?? []) act();
@@ -378,7 +380,7 @@ export class Lifecycle {
       return;
     }
     this.detachedState = this.#saveState(playground);
-    this.#savedWork.stop();
+    this.savedWork.stop();
 
     abortCommands(this);
     playground.stop();
@@ -474,10 +476,20 @@ export class Lifecycle {
     else act(this.requirePlayground());
   }
 
-  /** Resolves once the element is ready and its content has loaded. */
-  async whenLoaded() {
-    await this.element.ready;
-    while (this.opener.isLoading) await this.opener.resetOutcome;
+  /**
+   * Runs `act` in its turn among the script's calls, and resolves to its result. That is at once, unless the element or
+   * its content is loading.
+   * @template Result
+   * @param {() => Result} act
+   * @returns {Promise<Awaited<Result>>}
+   */
+  async inTurn(act) {
+    if (!this.isReady) await this.element.ready;
+    return await new Promise((resolve) => {
+      const run = async () => act();
+      const runAfterNextContent = () => queueMicrotask(() => resolve(this.inTurn(act)));
+      this.opener.afterLoading(() => resolve(run()), runAfterNextContent);
+    });
   }
 
   /** Returns the playground. If the element is not ready, this starts it and throws. */

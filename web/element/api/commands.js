@@ -74,8 +74,7 @@ export async function runCommands(instance, commandLine) {
 
   for (const [nth, command] of commands.entries()) {
     const isHidden = nth < lastSkip;
-    const replacesContent = /^--(reset|example)\b/.test(command);
-    if (instance.opener.isLoading && !replacesContent) await instance.whenLoaded();
+    if (instance.opener.isLoading && !replacesContent(command)) await instance.opener.resetOutcome;
     signal.throwIfAborted();
 
     let result;
@@ -122,6 +121,9 @@ export function abortCommands(instance) {
  * @param {string} text
  */
 export const beginsWithCommand = (text) => Boolean(parseCommand(splitCommands(text)[0]));
+
+/** @param {string} commandLine Only its first command counts. */
+export const replacesContent = (commandLine) => /^\s*--(reset|example)\b/.test(commandLine);
 
 /**
  * A value can contain spaces, so this splits only before the next `--name`.

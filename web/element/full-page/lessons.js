@@ -42,7 +42,7 @@ globalThis.addEventListener?.("hashchange", () => {
 });
 
 /**
- * Opens what the URL or the attributes link to, and watches them for changes. Called when the element becomes ready.
+ * Opens what the URL or the attributes link to, and watches the URL for changes. Called when the element becomes ready.
  * @param {Lifecycle} instance
  */
 export function attachLessonListeners(instance) {
@@ -55,9 +55,15 @@ export function attachLessonListeners(instance) {
   // A reattached element becomes ready again, but still has its listeners.
   if (instancesWithListeners.has(instance)) return;
   instancesWithListeners.add(instance);
-  const observer = new MutationObserver(() => opener.openLesson(linkInAttributes(element)));
-  observer.observe(element, { attributeFilter: LINK_ATTRIBUTES });
   if (instance.isPage) watchFullPage(instance);
+}
+
+/**
+ * Opens the lesson in the attributes, if the one that has changed can hold a link.
+ * @type {(instance: Lifecycle, name: string) => void}
+ */
+export function followLessonAttribute({ element, opener }, name) {
+  if (LINK_ATTRIBUTES.includes(name)) opener.openLesson(linkInAttributes(element));
 }
 
 /**

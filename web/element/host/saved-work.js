@@ -17,7 +17,7 @@ const INPUT_EVENTS = ["click", "pointerup", "keyup", "input"];
 export class SavedWork {
   #instance;
   /**
-   * The request whose content is on screen. Undefined while other content is opening, or if it has failed to open.
+   * The request whose content is on screen. Undefined before the start, or if the content has failed to open.
    * @type {string | undefined}
    */
   #request;
@@ -56,10 +56,6 @@ export class SavedWork {
     // A browser can discard a hidden tab without firing `pagehide`.
     document.addEventListener("visibilitychange", save, { signal });
     addEventListener("pagehide", save, { signal });
-
-    const observer = new MutationObserver(() => this.#followAttributes());
-    observer.observe(element, { attributeFilter: CONTENT_ATTRIBUTES });
-    signal.addEventListener("abort", () => observer.disconnect());
   }
 
   /** Saves the work one last time, before the element's playground is freed. */
@@ -69,20 +65,17 @@ export class SavedWork {
   }
 
   /**
-   * Waits for the content that the changed attributes ask for. The page's script may be choosing the same puzzle as
-   * before a reload, so a request that is new since then gets its work back. Any other starts over.
+   * Call this when the content that the attributes ask for has opened or failed, before any call acts on it. The page's
+   * script may be choosing the same puzzle as before a reload, so a request that is new since then gets its work back.
+   * Any other starts over.
+   * @param {boolean} hasOpened
    */
-  async #followAttributes() {
-    const { element, opener } = this.#instance;
+  onReset(hasOpened) {
+    if (!this.#listeners) return;
     this.#request = undefined;
-    let opening;
-    while (opening !== opener.resetOutcome) {
-      opening = opener.resetOutcome;
-      await opening;
-    }
-    if ((await opening) === "failed") return;
+    if (!hasOpened) return;
 
-    const isNew = !this.#shownRequests.has(requestOf(element));
+    const isNew = !this.#shownRequests.has(requestOf(this.#instance.element));
     this.#noteRequest();
     if (isNew) this.#restore();
   }
@@ -95,19 +88,16 @@ export class SavedWork {
   }
 
   #restore() {
-    const { playground, opener } = this.#instance;
+    const { playground } = this.#instance;
     if (!playground || !this.#request) return;
     const stored = read(this.#updateKey());
-    if (stored) {
-      opener.cancel();
-      playground.restoreVisit(stored);
-    }
+    if (stored) playground.restoreVisit(stored);
     this.#work = playground.work();
   }
 
   #save() {
-    const { playground } = this.#instance;
-    if (!playground || !this.#request) return;
+    const { playground, opener } = this.#instance;
+    if (!playground || !this.#request || opener.isLoading) return;
     const work = playground.work();
     if (work === this.#work) return;
     this.#work = work;

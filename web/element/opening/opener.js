@@ -53,7 +53,7 @@ export class Opener {
   #resolveReset;
   /**
    * The calls that wait for the pending `reset`.
-   * @type {(() => void)[]}
+   * @type {{ call: () => void, onDropped: () => void }[]}
    */
   #waitingCalls = [];
   // The content that the attributes asked for last, as JSON.
@@ -98,10 +98,16 @@ export class Opener {
   /**
    * Runs a call at once, or else as soon as the content that is loading has opened or failed.
    * @param {() => void} call
+   * @param {() => void} onDropped Runs instead if that content is replaced first.
    */
-  afterLoading(call) {
-    if (this.isLoading) this.#waitingCalls.push(call);
+  afterLoading(call, onDropped = () => this.#warnAboutDroppedCall()) {
+    if (this.isLoading) this.#waitingCalls.push({ call, onDropped });
     else call();
+  }
+
+  #warnAboutDroppedCall() {
+    const warning = "A call had no effect, because the content that it was waiting for has been replaced.";
+    console.warn(`<raft-playground> ${warning}`, this.#instance.element);
   }
 
   /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
@@ -184,10 +190,7 @@ export class Opener {
     this.#latestRequest++;
     this.#resolveReset?.("abandoned");
     this.#resolveReset = undefined;
-    if (this.#waitingCalls.splice(0).length > 0) {
-      const warning = "The content was replaced before it had loaded, along with the calls that were waiting for it.";
-      console.warn(`<raft-playground> ${warning}`, this.#instance.element);
-    }
+    for (const { onDropped } of this.#waitingCalls.splice(0)) onDropped();
     this.#instance.onContentSettled();
   }
 
@@ -251,7 +254,8 @@ export class Opener {
     this.#resolveReset = undefined;
     if (kind) this.goToStart();
     resolveReset(kind ? "opened" : "failed");
-    for (const call of this.#waitingCalls.splice(0)) {
+    this.#instance.savedWork.onReset(Boolean(kind));
+    for (const { call } of this.#waitingCalls.splice(0)) {
       try {
         call();
       } catch (reason) {
@@ -318,7 +322,9 @@ export class Opener {
    */
   openExample(target) {
     const isLatest = this.#beginRequest();
-    if (exampleOrigin(target.id) === "built-in") this.#instance.playground?.openExample(target);
+    // A request that the playground has queued cannot be canceled, so this waits for the script's remaining calls.
+    const isBuiltIn = exampleOrigin(target.id) === "built-in";
+    if (isBuiltIn) queueMicrotask(() => isLatest() && this.#instance.playground?.openExample(target));
     else unpack(target.id).then((text) => isLatest() && this.#instance.playground?.playScenario(text, target));
   }
 
@@ -450,9 +456,9 @@ export class Opener {
 
   /** @param {import("../web.js").TraceSource} source */
   openTrace(source) {
-    this.#latestRequest++;
+    const isLatest = this.#beginRequest();
     this.#trace = undefined;
     addHistoryEntry(this.#instance);
-    this.#instance.playground?.readTrace(source);
+    queueMicrotask(() => isLatest() && this.#instance.playground?.readTrace(source));
   }
 }

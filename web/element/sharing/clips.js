@@ -112,7 +112,7 @@ export async function imageOf(instance, { attributes, hasTask, isPuzzle, linkWit
  * @returns {Promise<Blob>}
  */
 export async function makeFile(instance, method, options) {
-  await instance.whenLoaded();
+  await instance.inTurn(() => {});
   // Copy the history first, because the cluster keeps playing while the script loads.
   const clip = instance.requirePlayground().clip();
   try {

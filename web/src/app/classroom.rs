@@ -255,6 +255,9 @@ impl App {
         self.alerts.clear_problems();
         let msg = match ExampleOrigin::of(&id) {
             ExampleOrigin::BuiltIn => examples::Msg::Open(id.to_string(), position),
+            ExampleOrigin::Custom if let Some(example) = self.examples.at_hand(&id, self.ui.locale.lang) => {
+                examples::Msg::Resume(example, position)
+            }
             ExampleOrigin::Custom => {
                 // A custom example's ID encodes its whole scenario.
                 let text = example_text(&id).map(Rc::from);

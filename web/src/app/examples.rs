@@ -58,6 +58,8 @@ pub(crate) enum Msg {
     Play(Option<UserScenario>, Position),
     /// The scenario has been played. There is no position if it was only replayed in another language.
     Played(Box<PlayedExample>, Option<Position>),
+    /// Opens a scenario that has been played before.
+    Resume(Rc<Example>, Position),
     /// Opens the built-in example with this ID.
     Open(String, Position),
     /// A scenario file is about to be played. It may have a note, such as which encoding was guessed.

@@ -59,6 +59,10 @@ impl App {
                     script.report_error(&problems::examples_not_loaded().text(self.ui.locale));
                 }
             }
+            examples::Msg::Resume(example, position) => {
+                self.cancel_loading();
+                open_example(ctx, example, position);
+            }
             examples::Msg::Play(Some(scenario), mut position) => {
                 position.is_from_file = std::mem::take(&mut self.examples.awaits_file);
                 self.cancel_loading();
