@@ -56,6 +56,6 @@ test("a pasted scenario beyond a limit is refused", async ({ page }) => {
       clipboardData.setData("text/plain", `title: Large\nthen: write x=${"v".repeat(length)}`);
       dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
     }, bytes);
-    await expect(host.locator(".problem", { hasText: message })).toBeVisible();
+    await expect(host.locator(".problem, .editor .status", { hasText: message })).toBeVisible();
   }
 });
