@@ -177,6 +177,8 @@ impl Playground {
 
     /// The current moment as the text of an SVG file.
     pub fn svg(&self, is_slide: bool) -> String {
+        // A script can change an attribute and draw in one task.
+        queue::run_now();
         let purpose = if is_slide { Purpose::Slide } else { Purpose::Script };
         self.with_app(|app| app.draw_still(purpose).to_string())
             .unwrap_or_default()
