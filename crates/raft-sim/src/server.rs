@@ -22,6 +22,8 @@ pub struct Server {
     crash: Option<Crash>,
     /// The commit index and the state machine that the crash destroyed.
     lost_state: Option<Arc<(Index, kv::Store)>>,
+    /// The highest commit index that any crash has destroyed. The server applies the entries up to it a second time.
+    pub(crate) applied_before_crashes: Index,
     victory: Option<Victory>,
     /// How many times the server has been started. An event that was scheduled for an earlier incarnation is ignored.
     pub(crate) incarnation: u64,
@@ -136,6 +138,7 @@ impl Server {
             running: None,
             crash: None,
             lost_state: None,
+            applied_before_crashes: Index(0),
             victory: None,
             incarnation: 0,
         }
@@ -190,6 +193,7 @@ impl Server {
             is_disk_failure: write == InterruptedWrite::Failed,
         };
         self.crash = Some(crash);
+        self.applied_before_crashes = self.applied_before_crashes.max(running.node.commit_index());
         self.lost_state = Some(Arc::new((running.node.commit_index(), running.state)));
         crash
     }

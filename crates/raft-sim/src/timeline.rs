@@ -136,6 +136,9 @@ impl Timeline {
 
     /// The latest events before the cursor, oldest first. They cover at least the last second, or the last 2,000 steps
     /// if that second had more.
+    ///
+    /// The last step's events are complete. Earlier steps can lack the [`Applied`](crate::EventKind::Applied) events of
+    /// entries that a restarted server had already applied before it crashed. [`Timeline::event`] still finds those.
     #[must_use]
     pub fn events(&self) -> &[Event] {
         &self.journal.events
@@ -266,6 +269,7 @@ impl Timeline {
 
     /// Executes the next step without updating `end`. Returns whether there was one.
     fn execute_next_step(&mut self) -> bool {
+        self.journal.forget_reapplied_entries(&self.player.world);
         let executed = self.player.step(&self.recording, &mut self.journal);
         self.maybe_checkpoint();
         self.maybe_trim_journal();

@@ -5,7 +5,8 @@ mod causes;
 
 use raft_core::Random;
 use raft_sim::{
-    ClientId, Command, Config, EventId, Instant, Moment, NodeId, Recording, Timeline, TraceHash, Workload, World,
+    ClientId, Command, Config, Event, EventId, EventKind, Instant, Moment, NodeId, Recording, Timeline, TraceHash,
+    Workload, World,
 };
 
 const SECOND: u64 = 1_000_000;
@@ -104,6 +105,47 @@ fn rewinding_and_returning_restores_the_state() {
     assert_eq!(state(&timeline), later);
     let tail = timeline.events();
     assert_eq!(tail[tail.len() - 1_000..], events[events.len() - 1_000..]);
+}
+
+#[test]
+fn a_restart_does_not_fill_the_journal_with_the_whole_log() {
+    let mut timeline = Timeline::new(with_workload(), 3);
+    timeline.advance_to(Instant(30 * SECOND));
+    let leader = timeline.world().leader().unwrap();
+    let server = NodeId(leader.0 % 5 + 1);
+    let commit_index = |timeline: &Timeline| timeline.world().node_of(server).unwrap().commit_index().0;
+    let before_crash = commit_index(&timeline);
+    timeline.record(Command::Crash { server });
+    timeline.advance_to(Instant(35 * SECOND));
+    timeline.record(Command::Restart { server });
+
+    let restarted = timeline.world().events();
+    let applied = |timeline: &Timeline| -> Vec<(u64, Event)> {
+        let since_restart = timeline.events().iter().filter(|event| event.id.0 > restarted);
+        let own = since_restart.filter(|event| event.server == Some(server));
+        own.filter_map(|event| match event.kind {
+            EventKind::Applied { index, .. } => Some((index.0, event.clone())),
+            _ => None,
+        })
+        .collect()
+    };
+    while commit_index(&timeline) == 0 {
+        timeline.step_forward();
+    }
+    let all = applied(&timeline);
+    assert!(all.iter().map(|(index, _)| *index).eq(1..=commit_index(&timeline)));
+    assert!(before_crash > 100, "{before_crash}");
+
+    // The entries that the server applies for the first time stay, however many they are.
+    timeline.advance_to(Instant(36 * SECOND));
+    let (again, first_time): (Vec<_>, Vec<_>) = applied(&timeline)
+        .into_iter()
+        .map(|(index, _)| index)
+        .partition(|&index| index <= before_crash);
+    assert!(again.len() <= 16, "{again:?}");
+    assert!(first_time.into_iter().eq(before_crash + 1..=commit_index(&timeline)));
+    let (_, first) = &all[0];
+    assert_eq!(timeline.event(first.id).as_ref(), Some(first));
 }
 
 #[test]

@@ -2,12 +2,16 @@
 //! crashes, are kept for the whole branch of the history.
 
 use super::milestones::Milestone;
-use crate::{Event, Observer};
+use crate::{Event, EventKind, Observer, World};
+
+/// This many events at the end of a step are always kept, so that recent writes can be followed through a restart.
+const LAST_EVENTS_KEPT: usize = 16;
 
 /// The latest events, and the milestones of the whole branch.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Journal {
-    /// All events from some step before the cursor up to the cursor, oldest first.
+    /// The events from some step before the cursor up to the cursor, oldest first. Only
+    /// [`Journal::forget_reapplied_entries`] leaves gaps.
     pub(super) events: Vec<Event>,
     /// The milestones reached so far on this branch, oldest first.
     pub(super) milestones: Vec<Milestone>,
@@ -30,9 +34,25 @@ impl Journal {
         self.events.drain(..old);
     }
 
+    /// Drops the events of the world's last step in which a server has applied an entry for a second time.
+    ///
+    /// A restarted server applies its whole log again. With frequent restarts, those events would far outnumber all
+    /// others, and the journal would grow with the log.
+    pub(super) fn forget_reapplied_entries(&mut self, world: &World) {
+        let end = self.events.len().saturating_sub(LAST_EVENTS_KEPT);
+        let earlier = self.events[..end].iter().rev();
+        let start = end - earlier.take_while(|event| event.step == world.steps()).count();
+        self.events
+            .extract_if(start..end, |event| is_reapplied(event, world))
+            .for_each(drop);
+    }
+
     /// Forgets the milestones after a step. `events` is the branch's event count at that step.
     pub(super) fn forget_after(&mut self, step: u64, events: u64) {
-        self.milestones.retain(|milestone| milestone.moment.step <= step);
+        let kept = self
+            .milestones
+            .partition_point(|milestone| milestone.moment.step <= step);
+        self.milestones.truncate(kept);
         self.searched = events;
     }
 }
@@ -49,4 +69,12 @@ impl Observer for Journal {
     fn wants_missing_rules(&self) -> bool {
         true
     }
+}
+
+fn is_reapplied(event: &Event, world: &World) -> bool {
+    let EventKind::Applied { index, .. } = event.kind else {
+        return false;
+    };
+    let server = event.server.and_then(|id| world.server(id));
+    server.is_some_and(|server| index <= server.applied_before_crashes)
 }
