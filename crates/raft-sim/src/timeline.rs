@@ -17,6 +17,8 @@ mod journal;
 mod milestones;
 mod queries;
 
+use std::sync::Arc;
+
 use raft_core::Instant;
 
 use crate::Replayer;
@@ -41,7 +43,8 @@ const ROUND_US: u64 = 100;
 /// The history of a cluster, with a cursor.
 #[derive(Clone, Debug)]
 pub struct Timeline {
-    recording: Recording,
+    /// Shared with the forks until one side changes it.
+    recording: Arc<Recording>,
     /// The world at the cursor.
     player: Replayer,
     /// The latest moment that has been reached.
@@ -74,7 +77,7 @@ impl Timeline {
             branches: Vec::new(),
             branch_number: 1,
             branches_begun: 1,
-            recording,
+            recording: Arc::new(recording),
             player,
         }
     }
@@ -87,7 +90,7 @@ impl Timeline {
     #[must_use]
     pub fn replay(recording: Recording) -> Timeline {
         let mut timeline = Timeline::new(recording.config.clone(), recording.seed);
-        timeline.recording = recording;
+        timeline.recording = Arc::new(recording);
         timeline
     }
 
@@ -101,7 +104,7 @@ impl Timeline {
             .iter()
             .filter(|checkpoint| checkpoint.world.steps() == 0 || is_recent(&checkpoint.world));
         Timeline {
-            recording: self.recording.clone(),
+            recording: Arc::clone(&self.recording),
             player: self.player.clone(),
             checkpoints: kept.cloned().collect(),
             journal: self.journal.clone(),
@@ -348,7 +351,7 @@ impl Timeline {
             }
             self.forget_future();
         }
-        self.recording.commands.push((moment, command));
+        Arc::make_mut(&mut self.recording).commands.push((moment, command));
         self.execute_next_step();
         self.extend_end();
     }
@@ -371,7 +374,9 @@ impl Timeline {
     /// Makes the cursor the end of the history, dropping the commands, checkpoints and journal entries after it.
     pub fn forget_future(&mut self) {
         let moment = self.player.world.moment();
-        self.recording.commands.truncate(self.player.commands_done);
+        Arc::make_mut(&mut self.recording)
+            .commands
+            .truncate(self.player.commands_done);
         self.checkpoints
             .retain(|checkpoint| checkpoint.world.steps() <= moment.step);
         self.journal.forget_after(moment.step, self.player.world.events());

@@ -149,6 +149,19 @@ fn a_restart_does_not_fill_the_journal_with_the_whole_log() {
 }
 
 #[test]
+fn a_fork_shares_the_recording_until_it_changes_it() {
+    let mut timeline = Timeline::new(Config::default(), 5);
+    timeline.record(write(1));
+    let mut fork = timeline.fork();
+    fork.advance_to(Instant(SECOND));
+    assert!(std::ptr::eq(fork.recording(), timeline.recording()));
+
+    fork.record(write(2));
+    assert_eq!(fork.recording().commands.len(), 2);
+    assert_eq!(timeline.recording().commands.len(), 1);
+}
+
+#[test]
 fn one_step_back_undoes_one_step_forward() {
     let mut timeline = Timeline::new(Config::default(), 5);
     timeline.advance_to(Instant(SECOND));

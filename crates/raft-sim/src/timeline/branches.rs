@@ -4,6 +4,8 @@
 //! Only the current branch has a world and checkpoints. An abandoned branch keeps its recording, so switching to it
 //! means going to the *fork*, the moment at which the two recordings diverge, and replaying from there.
 
+use std::sync::Arc;
+
 use raft_core::{NodeId, Term};
 
 use super::Timeline;
@@ -119,7 +121,7 @@ impl Timeline {
 
         // The checkpoints up to the fork are valid for both branches. Drop the rest and replay the new recording.
         self.forget_future();
-        self.recording = recording;
+        self.recording = Arc::new(recording);
         self.branch_number = number;
         self.seek(end);
     }
@@ -136,7 +138,7 @@ impl Timeline {
             .partition_point(|checkpoint| checkpoint.world.moment() <= fork);
         let start = &self.checkpoints[shared_checkpoints.saturating_sub(1)];
         let at = self.player.world.now();
-        Some(Difference::between([&self.recording, other], start, at))
+        Some(Difference::between([self.recording(), other], start, at))
     }
 
     /// Whether the history after the cursor is kept as a branch when a command changes it.
@@ -149,7 +151,7 @@ impl Timeline {
     pub(super) fn keep_branch(&mut self) {
         self.branches.push(Branch {
             number: self.branch_number,
-            recording: self.recording.clone(),
+            recording: self.recording().clone(),
             end: self.end,
             leader: leader_after(&self.journal.milestones),
         });
