@@ -179,17 +179,15 @@ impl<C: PartialEq> Log<C> {
         let last = self.last.index.min(other.last.index);
         let mut index = self.base.index.max(other.base.index);
         while index < last {
-            let next = index.next();
-            let shared = match (self.block_of(next), other.block_of(next)) {
-                (Some(mine), Some(theirs)) => Arc::ptr_eq(mine, theirs),
-                _ => false,
-            };
-            if shared {
-                // Skip to the last entry of the block.
-                index = Index((index.0 / BLOCK_LEN + 1) * BLOCK_LEN);
-            } else if self.get(next) == other.get(next) {
-                index = next;
+            let mine = self.rest_of_block(index.next());
+            let theirs = other.rest_of_block(index.next());
+            let equal = if core::ptr::eq(mine, theirs) {
+                mine.len()
             } else {
+                mine.iter().zip(theirs).take_while(|(one, other)| one == other).count()
+            };
+            index = Index(index.0 + equal as u64);
+            if equal < mine.len() {
                 break;
             }
         }

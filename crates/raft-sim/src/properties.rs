@@ -231,19 +231,20 @@ impl Properties {
 fn log_mismatch(changed: &Server, other: &Server, first: Index) -> Option<[Fact; 2]> {
     let mine = changed.log();
     let theirs = other.log();
-    for (index, entry) in mine.iter_from(first.max(theirs.first_index())) {
-        // The comparison ends without a mismatch where the other log ends.
-        let their_entry = theirs.get(index)?;
-        let previous_term = |log: &Log<_>| log.term_at(index.previous()).unwrap_or_default();
-        if entry.term == their_entry.term && (previous_term(mine) != previous_term(theirs) || entry != their_entry) {
-            let fact = |server: &Server| Fact::Has {
+    let first = first.max(mine.first_index()).max(theirs.first_index());
+    let mut previous_terms = [mine, theirs].map(|log| log.term_at(first.previous()).unwrap_or_default());
+    for ((index, entry), (_, their_entry)) in mine.iter_from(first).zip(theirs.iter_from(first)) {
+        let [my_previous, their_previous] = previous_terms;
+        if entry.term == their_entry.term && (my_previous != their_previous || entry != their_entry) {
+            let fact = |server: &Server, previous_term| Fact::Has {
                 server: server.id(),
                 index,
                 term: entry.term,
-                previous_term: previous_term(server.log()),
+                previous_term,
             };
-            return Some([fact(changed), fact(other)]);
+            return Some([fact(changed, my_previous), fact(other, their_previous)]);
         }
+        previous_terms = [entry.term, their_entry.term];
     }
     None
 }

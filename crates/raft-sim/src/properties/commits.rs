@@ -155,7 +155,9 @@ impl Commits {
             term,
             log: log.clone(),
         };
-        let entries = self.log.iter_from(log.first_index());
+        let entries = self
+            .log
+            .iter_from(self.log.agrees_until(log).next().max(log.first_index()));
         let mut missing = entries
             .filter(|&(index, entry)| log.get(index) != Some(entry))
             .peekable();
