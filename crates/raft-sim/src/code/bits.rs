@@ -13,19 +13,22 @@ pub(super) struct BitWriter {
 
 impl BitWriter {
     pub(super) fn bit(&mut self, bit: bool) {
-        if self.used_bits == 0 {
-            self.bytes.push(0);
-        }
-        if let Some(last) = self.bytes.last_mut() {
-            *last |= u8::from(bit) << self.used_bits;
-        }
-        self.used_bits = (self.used_bits + 1) % 8;
+        self.bits(bit.into(), 1);
     }
 
     /// Writes the lowest `count` bits of a value, lowest first.
-    pub(super) fn bits(&mut self, value: u64, count: u32) {
-        for offset in 0..count {
-            self.bit(value >> offset & 1 == 1);
+    pub(super) fn bits(&mut self, mut value: u64, mut count: u32) {
+        while count > 0 {
+            if self.used_bits == 0 {
+                self.bytes.push(0);
+            }
+            let fitting = count.min(8 - self.used_bits);
+            if let Some(last) = self.bytes.last_mut() {
+                *last |= ((value % (1 << fitting)) as u8) << self.used_bits;
+            }
+            self.used_bits = (self.used_bits + fitting) % 8;
+            value >>= fitting;
+            count -= fitting;
         }
     }
 
@@ -42,9 +45,7 @@ impl BitWriter {
     /// Each number has exactly one encoding. With a suitable `min_bits`, that is barely longer than its binary form.
     pub(super) fn number(&mut self, value: u64, min_bits: u32) {
         let (size, offset) = size_and_offset(value, min_bits);
-        for _ in min_bits..size {
-            self.bit(true);
-        }
+        self.bits(u64::MAX, size - min_bits);
         self.bit(false);
         self.bits(offset, size);
     }
@@ -61,13 +62,10 @@ impl BitWriter {
 
 /// The size of a number in bits, and its position among the numbers of that size.
 fn size_and_offset(value: u64, min_bits: u32) -> (u32, u64) {
-    let mut size = min_bits;
-    let mut offset = value;
-    while size < u64::BITS && offset >= 1 << size {
-        offset -= 1 << size;
-        size += 1;
-    }
-    (size, offset)
+    // The numbers of each size begin at 2^size - 2^min_bits.
+    let shifted = u128::from(value) + (1 << min_bits);
+    let size = shifted.ilog2();
+    (size, (shifted - (1 << size)) as u64)
 }
 
 /// How many bits [`BitWriter::number`] writes.

@@ -58,41 +58,27 @@ impl MomentFormat {
         let mut best = self;
         let mut best_time_len = u64::MAX;
         for tick_exponent in 0..1 << TICK_FIELD_BITS {
-            for time_bits in 0..1 << SIZE_FIELD_BITS {
-                let format = MomentFormat {
-                    tick_exponent,
-                    time_bits,
-                    ..best
-                };
-                let len: u64 = pairs
-                    .iter()
-                    .map(|&(previous, moment)| format.time_len(previous, moment))
-                    .sum();
-                if len < best_time_len {
-                    best = format;
-                    best_time_len = len;
-                }
+            let format = MomentFormat { tick_exponent, ..self };
+            let ticks = pairs
+                .iter()
+                .map(|&(previous, moment)| format.ticks_between(previous, moment));
+            let (time_bits, ticks_len) = best_min_bits(ticks);
+            let offsets_len: u64 = pairs.iter().map(|&(_, moment)| format.offset_len(moment)).sum();
+            if ticks_len + offsets_len < best_time_len {
+                best = MomentFormat { time_bits, ..format };
+                best_time_len = ticks_len + offsets_len;
             }
         }
         best
     }
 
-    /// Tries every `step_bits` on these pairs of successive moments. The first best format wins.
+    /// Tries every `step_bits` on these pairs of successive moments.
     fn fit_steps(self, pairs: &[(Moment, Moment)]) -> MomentFormat {
-        let mut best = self;
-        let mut best_steps_len = u64::MAX;
-        for step_bits in 0..1 << SIZE_FIELD_BITS {
-            let format = MomentFormat { step_bits, ..best };
-            let len: u64 = pairs
-                .iter()
-                .map(|&(previous, moment)| format.steps_len(previous, moment))
-                .sum();
-            if len < best_steps_len {
-                best = format;
-                best_steps_len = len;
-            }
-        }
-        best
+        let steps = pairs
+            .iter()
+            .map(|&(previous, moment)| zigzag(extra_steps(previous, moment)));
+        let (step_bits, _) = best_min_bits(steps);
+        MomentFormat { step_bits, ..self }
     }
 
     pub(super) fn put(&self, w: &mut Writer) {
@@ -143,18 +129,12 @@ impl MomentFormat {
         }
     }
 
-    /// How many bits `put_moment` writes for the time.
-    fn time_len(&self, previous: Moment, moment: Moment) -> u64 {
-        let ticks_len = number_len(self.ticks_between(previous, moment), self.time_bits);
+    /// How many bits `put_moment` writes for the time's offset from its tick.
+    fn offset_len(&self, moment: Moment) -> u64 {
         let has_flag = self.tick_exponent > 0;
         let offset = moment.at.0 % self.us_per_tick();
         let offset_len = if offset > 0 { self.offset_bits() } else { 0 };
-        ticks_len + u64::from(has_flag) + u64::from(offset_len)
-    }
-
-    /// How many bits `put_moment` writes for the step count.
-    fn steps_len(&self, previous: Moment, moment: Moment) -> u64 {
-        number_len(zigzag(extra_steps(previous, moment)), self.step_bits)
+        u64::from(has_flag) + u64::from(offset_len)
     }
 
     /// The number of ticks between two moments.
@@ -171,6 +151,18 @@ impl MomentFormat {
     fn offset_bits(&self) -> u32 {
         u64::BITS - (self.us_per_tick() - 1).leading_zeros()
     }
+}
+
+/// The lowest minimum size that writes these numbers in the fewest bits, and how many bits that is.
+fn best_min_bits(numbers: impl Iterator<Item = u64>) -> (u32, u64) {
+    let numbers: Vec<u64> = numbers.collect();
+    let len = |min_bits| numbers.iter().map(|&number| number_len(number, min_bits)).sum();
+    // Once every number fits into the minimum size, a higher minimum only makes them longer.
+    let largest = numbers.iter().max().copied().unwrap_or_default();
+    let enough_bits = u64::BITS - largest.leading_zeros();
+    let sizes = (0..1 << SIZE_FIELD_BITS).take_while(|&min_bits| min_bits <= enough_bits);
+    let choices = sizes.map(|min_bits| (min_bits, len(min_bits)));
+    choices.min_by_key(|&(_, len)| len).expect("there is a size to choose")
 }
 
 /// The number of steps between two moments, minus the expected number. Negative results wrap around.

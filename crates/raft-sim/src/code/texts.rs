@@ -19,7 +19,7 @@ const SHORT_LENGTH_BITS: u32 = 2;
 /// Encodes a command. The page's write button sets `x=1`, `x=2` and so on, so the context predicts that the last write
 /// is repeated with the next number. One bit says whether the prediction is right. If not, the whole command follows.
 pub(super) fn put_command(command: &Command, w: &mut Writer) {
-    let is_predicted = *command == w.context.next_write();
+    let is_predicted = matches!(command, Command::Ask { .. }) && *command == w.context.next_write();
     is_predicted.put(w);
     if is_predicted {
         // The value is not encoded, but it still becomes the last number.
