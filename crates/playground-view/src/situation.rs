@@ -32,11 +32,9 @@ pub fn situation_at(timeline: &Timeline) -> Situation {
 
     // `running_nodes` includes paused servers, which cannot campaign.
     let active = running_nodes(world).filter(|node| is_running(world, node.id()));
-    let quorum = quorum(world, &leaders);
-    let lacks_majority = quorum.is_some_and(|quorum| !quorum.is_met());
     Situation {
-        quorum,
-        shortage: lacks_majority.then(|| shortage(world)),
+        quorum: quorum(world, &leaders),
+        shortage: lacks_majority(world).then(|| shortage(world)),
         candidates: active.filter_map(|node| Some((node.id().0, campaign(node)?))).collect(),
         down: down_servers(world).map(|server| server.0).collect(),
         stalled: stalled_voters(world),
@@ -46,6 +44,12 @@ pub fn situation_at(timeline: &Timeline) -> Situation {
         errand: latest_errand(timeline),
         leaders,
     }
+}
+
+/// Whether the situation has a [shortage](Situation::shortage).
+pub fn lacks_majority(world: &World) -> bool {
+    // The leaders only affect how the quorum is described.
+    quorum(world, &[]).is_some_and(|quorum| !quorum.is_met())
 }
 
 /// See [`Situation::is_raft`].

@@ -8,9 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use playground_model::network::partition_of_sides;
 use playground_model::random_faults::FaultCounts;
 use playground_view::queries::{down_servers, has_cuts};
-use playground_view::situation::situation_at;
+use playground_view::situation::{lacks_majority, situation_at};
 use raft_core::{Node, NodeId, Random};
-use raft_sim::{Command, Instant, Moment, Timeline};
+use raft_sim::{Command, Instant, Moment, Timeline, World};
 
 use super::first_steps::has_established_leader;
 use super::requests::Requests;
@@ -128,7 +128,7 @@ pub(crate) fn choose(timeline: &Timeline) -> Option<Command> {
 
     let mut choices = faults(timeline, &mut random);
     if situation.shortage.is_some() || random.between(1, RECKLESS_TURNS) > 1 {
-        choices.retain(|fault| leaves_majority(fault, timeline));
+        choices.retain(|fault| leaves_majority(fault, world));
     }
     choices.extend(down_servers(world).map(|server| Command::Restart { server }));
     choices.extend(has_cuts(world).then_some(Command::HealAll));
@@ -152,10 +152,10 @@ fn faults(timeline: &Timeline, random: &mut Random) -> Vec<Command> {
     faults
 }
 
-fn leaves_majority(fault: &Command, timeline: &Timeline) -> bool {
-    let mut copy = timeline.fork();
-    copy.record(fault.clone());
-    situation_at(&copy).shortage.is_none()
+fn leaves_majority(fault: &Command, world: &World) -> bool {
+    let mut copy = world.clone();
+    copy.command(fault, &mut ());
+    !lacks_majority(&copy)
 }
 
 fn pick<T: Clone>(choices: &[T], random: &mut Random) -> Option<T> {
