@@ -2,7 +2,7 @@
 
 use playground_model::members::KnownMembers;
 use raft_core::{Configuration, Index, Node, NodeId, Rule, Rules};
-use raft_sim::{Command, Moment, Server, Timeline, World, kv};
+use raft_sim::{Client, ClientId, Command, Moment, Operation, Serial, Server, Timeline, World, kv};
 
 /// The running leader with the highest term.
 pub fn leader_node(world: &World) -> Option<&Node<kv::Command>> {
@@ -92,4 +92,55 @@ pub fn has_cuts(world: &World) -> bool {
 pub fn past_commands(timeline: &Timeline) -> &[(Moment, Command)] {
     let commands = &timeline.recording().commands;
     &commands[..commands.partition_point(|(moment, _)| moment.step < timeline.world().steps())]
+}
+
+/// The clients that belong to the user rather than to the automatic workload.
+pub(crate) fn own_clients(timeline: &Timeline) -> impl Iterator<Item = &Client> {
+    let clients = timeline.world().clients().iter();
+    clients.filter(|client| timeline.is_own(client.id()))
+}
+
+/// A write that a command has asked one of the user's clients to make.
+pub(crate) struct RecordedWrite<'a> {
+    /// The command's position in the recording.
+    pub(crate) position: usize,
+    pub(crate) moment: Moment,
+    pub(crate) client: ClientId,
+    pub(crate) serial: Serial,
+    /// The server to ask first, if the command names one.
+    pub(crate) to: Option<NodeId>,
+    pub(crate) write: &'a kv::Write,
+}
+
+/// The writes that one of the [`own_clients`] has started before the cursor, newest first.
+pub(crate) fn started_writes<'a>(
+    timeline: &'a Timeline,
+    client: &'a Client,
+) -> impl Iterator<Item = RecordedWrite<'a>> {
+    let commands = past_commands(timeline).iter().enumerate().rev();
+    let requests = commands.filter_map(|(position, (moment, command))| match command {
+        Command::Ask {
+            client: asked,
+            to,
+            operation,
+        } if *asked == client.id() => Some((position, *moment, *to, operation)),
+        _ => None,
+    });
+
+    // Commands carry no serial numbers, but a client numbers its reads and writes in the order in which it got them.
+    let last_returned = client.returned().map_or(Serial(0), |(serial, _)| *serial);
+    let last_started = client.call().map_or(last_returned, |call| call.serial);
+    let serials = (1..=last_started.0).rev().map(Serial);
+    let started = serials.zip(requests.skip(client.queued()));
+    started.filter_map(|(serial, (position, moment, to, operation))| match operation {
+        Operation::Write(write) => Some(RecordedWrite {
+            position,
+            moment,
+            client: client.id(),
+            serial,
+            to,
+            write,
+        }),
+        Operation::Read { .. } => None,
+    })
 }

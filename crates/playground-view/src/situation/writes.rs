@@ -3,55 +3,33 @@
 //! The writes are found among the recorded commands. Each is identified by its client and serial number, and its `Fate`
 //! is worked out by looking for it in the logs, the state machines and the network.
 
-use std::collections::BTreeMap;
-
 use playground_model::label;
 use playground_model::situation::{Fate, Leader, Standing, Write};
 use raft_core::{Index, Node, NodeId, Payload, Term};
-use raft_sim::{Client, Command, Operation, Packet, Serial, Server, Timeline, kv};
+use raft_sim::{Client, Packet, Server, Timeline};
 
 use super::election;
-use crate::queries::{past_commands, workload_clients};
+use crate::queries::{RecordedWrite, own_clients, started_writes};
 
 /// A write is looked for in the uncommitted end of each log, and in this many entries before it.
 const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
 
 /// The writes in progress and each client's last finished write, oldest first. Automatic clients are left out.
 pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
-    let world = timeline.world();
-    let mut request_counts = BTreeMap::new();
-    // Each client has two slots: one for its write in progress and one for its last finished write.
-    let mut latest = BTreeMap::new();
-    for (position, (_, command)) in past_commands(timeline).iter().enumerate() {
-        let Command::Ask { client, to, operation } = command else {
-            continue;
-        };
-        // A client numbers its requests in the order in which it was given them.
-        let count = request_counts.entry(client).or_insert(0);
-        *count += 1;
-        let serial = Serial(*count);
-
-        let (Operation::Write(write), Some(client)) = (operation, world.client(*client)) else {
-            continue;
-        };
-        let is_workload = client.id().0 <= workload_clients(world);
-        let is_queued = client.call().is_some_and(|call| call.serial < serial);
-        if is_workload || is_queued {
-            continue;
+    let mut writes = Vec::new();
+    for client in own_clients(timeline) {
+        for recorded in started_writes(timeline, client) {
+            let request = WriteRequest {
+                timeline,
+                client,
+                recorded,
+            };
+            writes.push(request.describe(leaders));
+            if request.call().is_none() {
+                break;
+            }
         }
-        let request = WriteRequest {
-            timeline,
-            position,
-            write,
-            client,
-            serial,
-            first_asked: *to,
-        };
-        let is_in_progress = request.call().is_some();
-        latest.insert((client.id(), is_in_progress), request);
     }
-
-    let mut writes: Vec<Write> = latest.values().map(|request| request.describe(leaders)).collect();
     writes.sort_by_key(|write| write.command);
     writes
 }
@@ -59,20 +37,15 @@ pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
 /// A write that one of the user's clients has sent, with everything needed to find it in the cluster.
 struct WriteRequest<'a> {
     timeline: &'a Timeline,
-    /// The position of the write's command in the recording.
-    position: usize,
-    write: &'a kv::Write,
     client: &'a Client,
-    serial: Serial,
-    /// The server that was asked first, if the command says so.
-    first_asked: Option<NodeId>,
+    recorded: RecordedWrite<'a>,
 }
 
 impl WriteRequest<'_> {
     fn describe(&self, leaders: &[Leader]) -> Write {
         Write {
-            command: self.position,
-            label: label::brief(&label::write(self.write)),
+            command: self.recorded.position,
+            label: label::brief(&label::write(self.recorded.write)),
             asked: self.call().map(|call| call.asked.0),
             fate: self.committed_fate().unwrap_or_else(|| self.pending_fate(leaders)),
             is_retry: self.is_retry(),
@@ -82,7 +55,7 @@ impl WriteRequest<'_> {
 
     /// The client's outstanding call for this write, or `None` once the client has its answer.
     fn call(&self) -> Option<&raft_sim::Call> {
-        self.client.call().filter(|call| call.serial == self.serial)
+        self.client.call().filter(|call| call.serial == self.recorded.serial)
     }
 
     /// Where a server's log has the write. A retry can add a second entry.
@@ -92,7 +65,9 @@ impl WriteRequest<'_> {
         let reference_index = server.node().map_or(log.last_index(), Node::commit_index);
         let first = Index(reference_index.0.saturating_sub(COMMITTED_ENTRIES_SEARCHED)).max(log.first_index());
         log.iter_from(first).filter_map(|(index, entry)| match &entry.payload {
-            Payload::Command(command) if (command.client, command.serial) == (self.client.id(), self.serial) => {
+            Payload::Command(command)
+                if (command.client, command.serial) == (self.client.id(), self.recorded.serial) =>
+            {
                 Some((index, entry.term))
             }
             _ => None,
@@ -144,13 +119,13 @@ impl WriteRequest<'_> {
     fn is_applied(&self) -> bool {
         let states = self.timeline.world().servers().iter().filter_map(Server::state);
         let mut sessions = states.flat_map(|state| state.sessions().iter());
-        sessions.any(|(client, serial, _)| client == self.client.id() && serial >= self.serial)
+        sessions.any(|(client, serial, _)| client == self.client.id() && serial >= self.recorded.serial)
     }
 
     /// The server that the client asked first, if the committed entry came from a different leader.
     fn failed_first_server(&self, entry_term: Term) -> Option<u64> {
         let leader = election(self.timeline, entry_term)?.server;
-        let first_asked = self.first_asked?;
+        let first_asked = self.recorded.to?;
         (leader != Some(first_asked)).then_some(first_asked.0)
     }
 
@@ -198,7 +173,9 @@ impl WriteRequest<'_> {
     fn in_flight_to(&self) -> Option<u64> {
         let world = self.timeline.world();
         world.in_flight().find_map(|flight| match &flight.packet {
-            Packet::Request(request) if (request.client, request.serial) == (self.client.id(), self.serial) => {
+            Packet::Request(request)
+                if (request.client, request.serial) == (self.client.id(), self.recorded.serial) =>
+            {
                 Some(request.to.0)
             }
             _ => None,

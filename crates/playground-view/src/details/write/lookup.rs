@@ -5,10 +5,10 @@
 
 use playground_model::Selection;
 use raft_core::{Index, Instant, Payload};
-use raft_sim::{Command, Config, Event, EventKind, InitialDisk, MilestoneKind, Operation, Serial, Timeline, World};
+use raft_sim::{ClientId, Event, EventKind, InitialDisk, MilestoneKind, Operation, Serial, Timeline, World};
 
 use super::FollowedWrite;
-use crate::queries::workload_clients;
+use crate::queries::{RecordedWrite, own_clients, started_writes};
 
 /// How much is replayed before and after the commit of an old write, in microseconds.
 const AROUND_COMMIT_US: u64 = 1_000_000;
@@ -26,53 +26,35 @@ pub fn followed(timeline: &Timeline, selection: Selection) -> Option<FollowedWri
         } => Some(FollowedWrite::new(*client, *serial, operation.clone())),
         _ => None,
     });
-    let mut by_user = user_writes(timeline).into_iter().map(|(_, write)| write);
+    let from_recording = |recorded: RecordedWrite<'_>| {
+        FollowedWrite::new(
+            recorded.client,
+            recorded.serial,
+            Operation::Write(recorded.write.clone()),
+        )
+    };
     let in_logs = || logged_writes(timeline.world()).map(|(_, write)| write);
     match selection {
-        Selection::Write { .. } => recent_newest_first
-            .chain(by_user)
-            .chain(in_logs())
-            .find(|write| write.selection() == selection),
-        _ => by_user
-            .next_back()
+        Selection::Write { client, serial } => recent_newest_first
+            .find(|write| write.selection() == selection)
+            .or_else(|| user_write(timeline, ClientId(client), Serial(serial)).map(from_recording))
+            .or_else(|| in_logs().find(|write| write.selection() == selection)),
+        _ => latest_user_write(timeline)
+            .map(from_recording)
             .or_else(|| recent_newest_first.next())
             .or_else(|| in_logs().last()),
     }
 }
 
-/// The writes that the user's clients started before the cursor, in order, each with the time of its command. They come
-/// from the recording, so they can be found no matter how old they are.
-fn user_writes(timeline: &Timeline) -> Vec<(Instant, FollowedWrite)> {
-    let world = timeline.world();
-    // The automatic clients are numbered first, and the user's come after them.
-    let last_automatic_client = workload_clients(world);
-    let mut requests = Vec::new();
-    // Commands carry no serial numbers, so recover them by counting each client's requests, including its reads.
-    let mut last_serials = [0; Config::CLIENTS_MAX as usize + 1];
-    let commands = timeline.recording().commands.iter();
-    for (moment, command) in commands.take_while(|(moment, _)| moment.step < world.steps()) {
-        let Command::Ask { client, operation, .. } = command else {
-            continue;
-        };
-        if client.0 > last_automatic_client
-            && let Some(serial) = last_serials.get_mut(client.0 as usize)
-        {
-            *serial += 1;
-            requests.push((
-                moment.at,
-                FollowedWrite::new(*client, Serial(*serial), operation.clone()),
-            ));
-        }
-    }
+/// A write that one of the user's clients has started. It comes from the recording, so it is found however old it is.
+fn user_write(timeline: &Timeline, client: ClientId, serial: Serial) -> Option<RecordedWrite<'_>> {
+    let client = own_clients(timeline).find(|own| own.id() == client)?;
+    started_writes(timeline, client).find(|write| write.serial == serial)
+}
 
-    // Drop the reads, and the requests that are still queued: of 5 requests with 2 in the queue, 1 to 3 have begun.
-    requests.retain(|(_, write)| {
-        let client = world.clients().iter().find(|client| client.id() == write.client);
-        let queued = client.map_or(0, raft_sim::Client::queued) as u64;
-        let has_begun = write.serial.0 + queued <= last_serials[write.client.0 as usize];
-        has_begun && matches!(write.operation, Operation::Write(_))
-    });
-    requests
+fn latest_user_write(timeline: &Timeline) -> Option<RecordedWrite<'_>> {
+    let latest = own_clients(timeline).filter_map(|client| started_writes(timeline, client).next());
+    latest.max_by_key(|write| write.position)
 }
 
 /// The clients' writes in each server's log, with their indexes.
@@ -107,7 +89,7 @@ pub(super) fn replay_old_events(timeline: &Timeline, write: &FollowedWrite) -> V
 /// The start and end of the time to replay: from the request until shortly after the commit. If only one of those two
 /// times is known, the window is placed by that one. Returns `None` if neither is known.
 fn replay_window(timeline: &Timeline, write: &FollowedWrite) -> Option<(Instant, Instant)> {
-    let requested = request_time(timeline, write);
+    let requested = user_write(timeline, write.client, write.serial).map(|write| write.moment.at);
     let committed = commit_time(timeline, write);
     let from = match (requested, committed) {
         (Some(requested), _) => requested,
@@ -117,13 +99,6 @@ fn replay_window(timeline: &Timeline, write: &FollowedWrite) -> Option<(Instant,
     let until = committed.unwrap_or(from).after_us(AROUND_COMMIT_US);
     let limit = from.after_us(REPLAYED_US_MAX).min(timeline.world().now());
     Some((from, until.min(limit)))
-}
-
-/// When the user requested the write. Returns `None` for an automatic client's write.
-fn request_time(timeline: &Timeline, write: &FollowedWrite) -> Option<Instant> {
-    let mut writes = user_writes(timeline).into_iter();
-    let (at, _) = writes.find(|(_, other)| write.is_request(other.client, other.serial))?;
-    Some(at)
 }
 
 /// When the commit index first reached the write's index. Returns `None` if it has not, or if no log has the write.
