@@ -3,11 +3,11 @@
 //! Each *turn* is one ordinary command at the end of the history. What it is and when it comes depend only on that
 //! history and its seed, not on the frames.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use playground_model::network::partition_of_sides;
 use playground_model::random_faults::FaultCounts;
-use playground_view::queries::{down_servers, has_cuts};
+use playground_view::queries::{down_servers, has_cuts, past_commands};
 use playground_view::situation::{lacks_majority, situation_at};
 use raft_core::{Node, NodeId, Random};
 use raft_sim::{Command, Instant, Moment, Timeline, World};
@@ -25,8 +25,8 @@ const COMMANDS_MAX: usize = 4_000;
 pub(crate) struct RandomFaults {
     /// When the next turn is due. `None` until it has been scheduled.
     due: Option<Instant>,
-    /// The moments of the turns, in any branch.
-    turns: BTreeSet<Moment>,
+    /// The moments of the turns, in any branch, sorted.
+    turns: Vec<Moment>,
 }
 
 impl RandomFaults {
@@ -34,7 +34,7 @@ impl RandomFaults {
     pub(crate) fn new(timeline: &Timeline) -> RandomFaults {
         RandomFaults {
             due: Some(timeline.end().at),
-            turns: BTreeSet::new(),
+            turns: Vec::new(),
         }
     }
 
@@ -56,8 +56,11 @@ impl RandomFaults {
 
     /// Notes that the last command was a turn.
     pub(crate) fn add_turn(&mut self, timeline: &Timeline) {
-        let last = timeline.recording().commands.last();
-        self.turns.extend(last.map(|&(moment, _)| moment));
+        if let Some((moment, _)) = timeline.recording().commands.last()
+            && let Err(position) = self.turns.binary_search(moment)
+        {
+            self.turns.insert(position, *moment);
+        }
     }
 
     pub(crate) fn counts(&self, timeline: &Timeline) -> FaultCounts {
@@ -69,9 +72,11 @@ impl RandomFaults {
             .map(|client| (client.id(), client.queued() + usize::from(client.call().is_some())))
             .collect();
         let mut counts = FaultCounts::default();
-        let commands = timeline.recording().commands.iter().rev();
-        for (moment, command) in commands.skip_while(|(moment, _)| moment.step >= world.steps()) {
-            let is_turn = self.turns.contains(moment);
+        // Both lists are sorted, so walking them together saves a search for each command.
+        let mut turns = self.turns.iter().rev().peekable();
+        for (moment, command) in past_commands(timeline).iter().rev() {
+            while turns.next_if(|&turn| turn > moment).is_some() {}
+            let is_turn = turns.peek() == Some(&moment);
             match command {
                 Command::Ask { client, .. } => match unanswered.get_mut(client) {
                     Some(count @ 1..) => *count -= 1,

@@ -2,7 +2,7 @@
 //!
 //! All of this is derived from the commands before the cursor, so undo and seeking need no special handling.
 
-use playground_view::queries::workload_clients;
+use playground_view::queries::{past_commands, workload_clients};
 use raft_core::{NodeId, ReadMode};
 use raft_sim::{ClientId, Command, Config, Operation, Server, Timeline, kv};
 
@@ -64,7 +64,7 @@ impl<'a> Requests<'a> {
     /// Of the keys in a server's state machine, the one that the user wrote last, or else the first.
     fn key_stored_on(&self, server: NodeId) -> Option<String> {
         let state = self.timeline.world().server(server).and_then(Server::state)?;
-        if let Some(key) = self.written_keys().filter(|key| state.get(key).is_some()).last() {
+        if let Some(key) = self.written_keys().rfind(|key| state.get(key).is_some()) {
             return Some(key.to_owned());
         }
         let (first_key, _) = state.iter().next()?;
@@ -81,7 +81,7 @@ impl<'a> Requests<'a> {
     pub(crate) fn next_read(&self) -> String {
         let has_workload = self.timeline.world().config().workload.is_some();
         let fallback = if has_workload { WORKLOAD_KEY } else { KEYS[0] };
-        self.written_keys().last().unwrap_or(fallback).to_owned()
+        self.written_keys().next_back().unwrap_or(fallback).to_owned()
     }
 
     /// The first of the user's clients that is not waiting for an answer, so that the user can write to both sides of a
@@ -112,7 +112,7 @@ impl<'a> Requests<'a> {
     }
 
     /// The key of each write before the cursor, oldest first.
-    fn written_keys(&self) -> impl Iterator<Item = &'a str> {
+    fn written_keys(&self) -> impl DoubleEndedIterator<Item = &'a str> {
         commands_before_cursor(self.timeline)
             .filter_map(written)
             .map(|(key, _)| key)
@@ -130,10 +130,6 @@ pub(crate) fn written(command: &Command) -> Option<(&str, &str)> {
     }
 }
 
-pub(crate) fn commands_before_cursor(timeline: &Timeline) -> impl Iterator<Item = &Command> {
-    let steps = timeline.world().steps();
-    let commands = timeline.recording().commands.iter();
-    commands
-        .take_while(move |(moment, _)| moment.step < steps)
-        .map(|(_, command)| command)
+pub(crate) fn commands_before_cursor(timeline: &Timeline) -> impl DoubleEndedIterator<Item = &Command> {
+    past_commands(timeline).iter().map(|(_, command)| command)
 }

@@ -131,7 +131,10 @@ impl TourState<'_> {
             leader: world.leader(),
             down: down_servers(world).collect(),
             has_cut_off_leader: situation_at(timeline).cut_off_leader().is_some(),
-            has_just_crashed: matches!(commands_before_cursor(timeline).last(), Some(Command::Crash { .. })),
+            has_just_crashed: matches!(
+                commands_before_cursor(timeline).next_back(),
+                Some(Command::Crash { .. })
+            ),
             since_command_us: last.map_or(0, |(moment, _)| world.now().0.saturating_sub(moment.at.0)),
         }
     }
