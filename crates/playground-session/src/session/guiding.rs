@@ -148,7 +148,7 @@ impl Session {
             return Prompt::Suspended;
         }
         let timeline = self.bench.playhead.timeline();
-        self.bench.first_steps.progress.note_tasks(timeline);
+        self.bench.first_steps.progress.note_tasks(&self.bench.playhead);
         if self.has_rewound() {
             return Prompt::Rewound;
         }
@@ -163,7 +163,7 @@ impl Session {
             return None;
         }
         let timeline = self.bench.playhead.timeline();
-        self.bench.first_steps.progress.note_tasks(timeline);
+        self.bench.first_steps.progress.note_tasks(&self.bench.playhead);
         self.bench.first_steps.instruction(timeline)
     }
 

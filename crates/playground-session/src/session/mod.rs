@@ -34,6 +34,7 @@ mod clusters;
 mod config;
 mod example;
 mod faults;
+mod fingerprints;
 mod first_steps;
 mod guiding;
 mod home;

@@ -25,6 +25,7 @@ use raft_core::Instant;
 use raft_sim::{CodeSize, Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
 
 use super::announcer::{Announcer, LastAction, Notice};
+use super::fingerprints::Fingerprints;
 use super::playback::Playback;
 use super::speed::SLOWDOWN_MILLI_MIN;
 use crate::director::scout::{self, UserActions};
@@ -55,6 +56,7 @@ impl HistoryId {
 pub(crate) struct Playhead {
     timeline: Timeline,
     history: HistoryId,
+    fingerprints: Fingerprints,
     /// The size of the history's code.
     code_size: CodeSize,
     narrator: Narrator,
@@ -75,6 +77,7 @@ impl Playhead {
         let first_timeout = timeline.next_step_at().unwrap_or_default();
         let mut playhead = Playhead {
             history: HistoryId::new(),
+            fingerprints: Fingerprints::default(),
             code_size: CodeSize::of(&timeline.recording().config, &[]),
             narrator: Narrator::new(&timeline),
             is_story_outdated: false,
@@ -94,6 +97,10 @@ impl Playhead {
 
     pub(crate) fn history(&self) -> HistoryId {
         self.history
+    }
+
+    pub(crate) fn fingerprints(&self) -> &Fingerprints {
+        &self.fingerprints
     }
 
     pub(crate) fn into_timeline(self) -> Timeline {
@@ -394,6 +401,7 @@ impl Playhead {
         self.timeline.record(command);
         self.history = HistoryId::new();
         if let Some((moment, command)) = self.timeline.recording().commands.last() {
+            self.fingerprints.record(*moment, command);
             self.code_size.add(*moment, command);
         }
         self.user_actions.add_step(&self.timeline, &mut self.narrator);
@@ -465,6 +473,7 @@ impl Playhead {
     fn renew_history(&mut self) {
         let recording = self.timeline.recording();
         self.history = HistoryId::new();
+        self.fingerprints = Fingerprints::of(&recording.commands);
         self.code_size = CodeSize::of(&recording.config, &recording.commands);
     }
 }

@@ -59,10 +59,10 @@ impl Session {
         }
         let words = &mut text.split(' ');
         self.bench.first_steps.progress = match (words.next(), words.next()) {
-            (Some("tasks"), Some(progress)) => Progress::read(progress, self.timeline()),
+            (Some("tasks"), Some(progress)) => Progress::read(progress, &self.bench.playhead),
             (crashed_term, _) => {
                 let has_crashed_leader = crashed_term.is_some_and(|term| term.parse::<u64>().is_ok());
-                Progress::from_flags(old_flags, has_crashed_leader, self.timeline())
+                Progress::from_flags(old_flags, has_crashed_leader, &self.bench.playhead)
             }
         };
         if let Some(end) = read_moment(words)

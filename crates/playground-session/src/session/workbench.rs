@@ -212,9 +212,7 @@ impl Workbench {
         let before = situation_at(self.timeline());
         self.add_to_history(command, UndoStack::record);
         self.clusters.forget_later();
-        self.first_steps
-            .progress
-            .note_command(&before, self.playhead.timeline());
+        self.first_steps.progress.note_command(&before, &self.playhead);
     }
 
     /// Records the random faults' next command, which counts toward none of the first steps. They end when there is

@@ -8,10 +8,12 @@ use std::mem;
 use playground_model::situation::Situation;
 use playground_view::queries::{has_cuts, past_commands};
 use playground_view::situation::situation_at;
-use raft_sim::{Command, MilestoneKind, Moment, Timeline};
+use raft_sim::{Command, MilestoneKind, Timeline};
 
 use super::facts;
+use crate::session::fingerprints::Fingerprints;
 use crate::session::opening;
+use crate::session::playhead::Playhead;
 use crate::session::requests::written;
 
 /// What an instruction is meant to show.
@@ -57,7 +59,7 @@ pub(crate) struct Progress {
 /// What was done in one history. A step here is a number of steps that the world has taken.
 #[derive(Clone, Debug, Default)]
 struct Notes {
-    commands: Vec<(Moment, Command)>,
+    history: Fingerprints,
     /// For each task, the step at which it was done.
     done_at: [Option<u64>; Task::ALL.len()],
     /// The step after the reader first crashed a sound leader.
@@ -75,14 +77,6 @@ impl Notes {
         self.done_at
             .iter_mut()
             .chain([&mut self.crashed_at, &mut self.written_at])
-    }
-
-    /// The step from which on another history differs.
-    fn divergence(&self, commands: &[(Moment, Command)]) -> Option<u64> {
-        let pairs = self.commands.iter().zip(commands);
-        let shared = pairs.take_while(|(known, other)| known == other).count();
-        let first_differing = [self.commands.get(shared), commands.get(shared)].into_iter().flatten();
-        first_differing.map(|(moment, _)| moment.step).min()
     }
 }
 
@@ -102,22 +96,26 @@ impl Progress {
 
     /// Whether every task is done, and no command has followed.
     pub(super) fn is_just_finished(&self, timeline: &Timeline) -> bool {
-        let last_command = self.notes.commands.last().map(|(moment, _)| moment.step);
+        let last_command = self.notes.history.last_step();
         let last_task = self.notes.done_at.iter().flatten().max().copied();
         Task::ALL.iter().all(|&task| self.is_done(task, timeline)) && last_command < last_task
     }
 
-    /// Switches to the notes of the timeline's history. A new history inherits those from before it diverges.
-    fn follow(&mut self, timeline: &Timeline) {
-        let commands = &timeline.recording().commands;
-        let Some(divergence) = self.notes.divergence(commands) else {
+    /// Switches to the notes of the playhead's history. A new history inherits those from before it diverges.
+    fn follow(&mut self, playhead: &Playhead) {
+        let history = playhead.fingerprints();
+        let Some(divergence) = self.notes.history.divergence(history) else {
             return;
         };
-        let next = match self.former.iter().position(|notes| notes.commands == *commands) {
+        let next = match self
+            .former
+            .iter()
+            .position(|notes| notes.history.divergence(history).is_none())
+        {
             Some(nth) => self.former.remove(nth),
             None => {
                 let mut inherited = Notes {
-                    commands: commands.clone(),
+                    history: history.clone(),
                     ..self.notes
                 };
                 for step in inherited.steps_mut() {
@@ -133,8 +131,9 @@ impl Progress {
     }
 
     /// Notes the reader's command, which has just been recorded. `before` is the situation that it has changed.
-    pub(crate) fn note_command(&mut self, before: &Situation, timeline: &Timeline) {
-        self.follow(timeline);
+    pub(crate) fn note_command(&mut self, before: &Situation, playhead: &Playhead) {
+        self.follow(playhead);
+        let timeline = playhead.timeline();
         let Some((_, command)) = past_commands(timeline).last() else {
             return;
         };
@@ -149,8 +148,9 @@ impl Progress {
     }
 
     /// Notes the tasks that are done at the cursor.
-    pub(crate) fn note_tasks(&mut self, timeline: &Timeline) {
-        self.follow(timeline);
+    pub(crate) fn note_tasks(&mut self, playhead: &Playhead) {
+        self.follow(playhead);
+        let timeline = playhead.timeline();
         if self.is_finished {
             return;
         }
@@ -172,7 +172,7 @@ impl Progress {
                 .is_some_and(|step| has_election_since(step, timeline)),
             Task::Write => self.notes.written_at.is_some_and(|step| {
                 let mut committed = situation.writes.iter().filter(|write| write.is_committed());
-                committed.any(|write| self.notes.commands[write.command].0.step + 1 == step)
+                committed.any(|write| timeline.recording().commands[write.command].0.step + 1 == step)
             }),
             Task::CutOff => situation.sound_leader().is_some() && situation.cut_off_leader().is_some(),
             Task::WriteToBoth => facts::has_both_fates(situation) && !facts::awaits_opening_write(situation, timeline),
@@ -195,9 +195,9 @@ impl Progress {
     }
 
     /// Reads the output of [`Progress::write`] for the same history. Whatever cannot be read is not done.
-    pub(crate) fn read(text: &str, timeline: &Timeline) -> Progress {
+    pub(crate) fn read(text: &str, playhead: &Playhead) -> Progress {
         let mut progress = Progress::default();
-        progress.follow(timeline);
+        progress.follow(playhead);
         let mut fields = text.split(',').map(|field| field.parse().ok());
         for step in progress.notes.steps_mut() {
             *step = fields.next().flatten();
@@ -208,7 +208,8 @@ impl Progress {
 
     /// Converts what earlier releases have stored: whether the reader had written, crashed the leader, written to two
     /// leaders and changed the past, and whether a leader that they had crashed was awaiting its successor.
-    pub(crate) fn from_flags(flags: [bool; 4], has_crashed_leader: bool, timeline: &Timeline) -> Progress {
+    pub(crate) fn from_flags(flags: [bool; 4], has_crashed_leader: bool, playhead: &Playhead) -> Progress {
+        let timeline = playhead.timeline();
         let [write, crash, split, past] = flags;
         let step = timeline.world().steps();
         let is_finished = write && crash && split && past;
@@ -216,7 +217,7 @@ impl Progress {
         let last_write = own_commands.iter().rfind(|(_, command)| written(command).is_some());
         let is_split = situation_at(timeline).cut_off_leader().is_some();
         let notes = Notes {
-            commands: timeline.recording().commands.clone(),
+            history: playhead.fingerprints().clone(),
             done_at: [crash, write, split, split, is_finished, is_finished].map(|is_done| is_done.then_some(step)),
             crashed_at: has_crashed_leader.then_some(step),
             written_at: last_write.filter(|_| !is_split).map(|(moment, _)| moment.step + 1),
@@ -231,7 +232,9 @@ impl Progress {
 
 fn has_election_since(step: u64, timeline: &Timeline) -> bool {
     let steps = step..=timeline.world().steps();
-    let mut milestones = timeline.milestones().iter();
-    milestones
+    let milestones = timeline.milestones();
+    let since = &milestones[milestones.partition_point(|milestone| milestone.moment.step < step)..];
+    since
+        .iter()
         .any(|milestone| matches!(milestone.kind, MilestoneKind::Elected(_)) && steps.contains(&milestone.moment.step))
 }
