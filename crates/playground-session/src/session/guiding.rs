@@ -6,7 +6,7 @@ use playground_model::first_steps::{Instruction, Prompt, Told};
 use playground_text::first_steps as words;
 use playground_view::situation::is_raft;
 use raft_core::Term;
-use raft_sim::{Code, Command, Moment};
+use raft_sim::{Command, Moment};
 
 use super::Session;
 use super::first_steps::{self, Before, Departure, Episode, Goal};
@@ -168,18 +168,14 @@ impl Session {
     }
 
     fn suspend_lesson(&mut self) {
-        self.bench.first_steps.departure = Some(Departure {
-            code: self.code().into(),
-            instruction: self.save_instruction().into(),
-        });
+        self.bench.first_steps.departure = Some(Departure::new(&self.code(), &self.save_instruction()));
         self.forget_episode();
     }
 
     /// Takes the lesson up again if the experiment has been undone, or has had no effect.
     pub(super) fn end_empty_experiment(&mut self) {
         let recording = self.bench.playhead.timeline().recording();
-        let is_unchanged =
-            |departure: &mut Departure| Code::decode(&departure.code).is_ok_and(|code| code.recording == *recording);
+        let is_unchanged = |departure: &mut Departure| departure.is_from(recording);
         if self.bench.random_faults.is_none()
             && let Some(departure) = self.bench.first_steps.departure.take_if(is_unchanged)
         {
@@ -190,7 +186,7 @@ impl Session {
     /// Returns to where the reader left the lesson, or else to its opening. Undo brings the experiment back.
     pub(super) fn resume_lesson(&mut self) {
         let departure = self.bench.first_steps.departure.clone();
-        let left = departure.and_then(|Departure { code, instruction }| {
+        let left = departure.and_then(|Departure { code, instruction, .. }| {
             let (session, _) = Session::with_code(&code).ok()?;
             Some((session.bench, instruction))
         });

@@ -51,10 +51,7 @@ impl Session {
     pub fn restore_instruction(&mut self, text: &str, old_flags: [bool; 4]) {
         self.bench.scenes.invalidate_all();
         if let Some((code, instruction)) = text.strip_prefix("left ").and_then(|rest| rest.split_once(' ')) {
-            self.bench.first_steps.departure = Some(Departure {
-                code: code.into(),
-                instruction: instruction.into(),
-            });
+            self.bench.first_steps.departure = Some(Departure::new(code, instruction));
             return;
         }
         let words = &mut text.split(' ');

@@ -20,7 +20,7 @@ use playground_model::Action;
 use playground_model::first_steps::{Instruction, Prompt};
 use playground_view::queries::past_commands;
 use playground_view::situation::situation_at;
-use raft_sim::{Command, Moment, Timeline};
+use raft_sim::{Code, Command, Moment, Recording, Timeline};
 
 pub(crate) use asking::Before;
 pub(crate) use episode::{Episode, Goal};
@@ -43,13 +43,29 @@ pub(crate) struct Departure {
     pub(crate) code: Rc<str>,
     /// See `Session::save_instruction`.
     pub(crate) instruction: Rc<str>,
+    /// The history in `code`, unless that is damaged.
+    recording: Option<Rc<Recording>>,
+}
+
+impl Departure {
+    pub(crate) fn new(code: &str, instruction: &str) -> Departure {
+        Departure {
+            code: code.into(),
+            instruction: instruction.into(),
+            recording: Code::decode(code).ok().map(|code| Rc::new(code.recording)),
+        }
+    }
+
+    pub(crate) fn is_from(&self, recording: &Recording) -> bool {
+        self.recording.as_deref() == Some(recording)
+    }
 }
 
 impl FirstSteps {
     /// The beginning of the text of `Session::save_instruction`, or all of it while the lesson is suspended.
     pub(crate) fn write(&self) -> String {
         match &self.departure {
-            Some(Departure { code, instruction }) => format!("left {code} {instruction}"),
+            Some(Departure { code, instruction, .. }) => format!("left {code} {instruction}"),
             None => format!("tasks {}", self.progress.write()),
         }
     }
