@@ -256,6 +256,10 @@ impl StepContext<'_> {
                 Payload::Configuration(_) => has_members = true,
                 Payload::Command(_) | Payload::NoOp => {}
             }
+            // The range will be named instead. After a restart, it is the whole log.
+            if writes.len() > NAMED_ENTRIES_MAX {
+                break;
+            }
         }
 
         let load = match (writes.is_empty(), has_members) {
