@@ -107,7 +107,7 @@ impl Timeline {
             recording: Arc::clone(&self.recording),
             player: self.player.clone(),
             checkpoints: kept.cloned().collect(),
-            journal: self.journal.clone(),
+            journal: self.journal.fork(),
             branches: Vec::new(),
             ..*self
         }

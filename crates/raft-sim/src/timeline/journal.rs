@@ -29,6 +29,15 @@ impl Journal {
         }
     }
 
+    /// A copy to play ahead on.
+    pub(super) fn fork(&self) -> Journal {
+        Journal {
+            events: copy_with_room(&self.events),
+            milestones: copy_with_room(&self.milestones),
+            searched: self.searched,
+        }
+    }
+
     pub(super) fn forget_events_until(&mut self, step: u64) {
         let old = self.events.partition_point(|event| event.step <= step);
         self.events.drain(..old);
@@ -69,6 +78,13 @@ impl Observer for Journal {
     fn wants_missing_rules(&self) -> bool {
         true
     }
+}
+
+/// A clone has no spare capacity, so its first new item would move it to an allocation of twice the size.
+fn copy_with_room<T: Clone>(items: &[T]) -> Vec<T> {
+    let mut copy = Vec::with_capacity(items.len() + items.len() / 2);
+    copy.extend_from_slice(items);
+    copy
 }
 
 fn is_reapplied(event: &Event, world: &World) -> bool {
