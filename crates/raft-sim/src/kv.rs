@@ -129,9 +129,12 @@ impl Store {
         let map = &mut self.map;
         self.sessions.once(rules, command.client, command.serial, || {
             let key = command.write.key();
-            let (value, answer) = command.write.on(map.get(key));
-            if let Some(value) = value {
-                map.insert(key.clone(), value.clone());
+            let current = map.get_mut(key);
+            let (value, answer) = command.write.on(current.as_deref());
+            match (current, value) {
+                (Some(current), Some(value)) => *current = value.clone(),
+                (None, Some(value)) => map.insert(key.clone(), value.clone()),
+                (_, None) => {}
             }
             answer
         })

@@ -30,6 +30,10 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.find(key).ok().map(|position| &self.list[position].1)
     }
 
+    pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
+        self.find(key).ok().map(|position| &mut self.list[position].1)
+    }
+
     /// The value for `key`, which is first inserted if it is missing.
     pub(crate) fn get_or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
         let position = self.find(&key).unwrap_or_else(|position| {
@@ -93,6 +97,7 @@ mod tests {
             }
             let probe = random.between(0, 41);
             assert_eq!(map.get(&probe), tree.get(&probe));
+            assert_eq!(map.get_mut(&probe), tree.get_mut(&probe));
             assert!(map.iter().eq(tree.iter()));
             assert_eq!(map.len(), tree.len());
         }
