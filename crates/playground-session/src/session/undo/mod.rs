@@ -163,12 +163,15 @@ impl UndoStack {
     /// The positions of the branches that can go, last first. Wherever such a branch differs from the current history,
     /// it has only random faults, or no commands at all.
     pub(crate) fn surplus_branches(&self, timeline: &Timeline) -> Vec<usize> {
+        if timeline.branches().len() <= SPARE_BRANCHES_MAX {
+            return Vec::new();
+        }
+        let current = &timeline.recording().commands;
         let is_spare = |&index: &usize| {
-            let commands = &timeline.branches()[index].recording.commands;
-            let pairs = commands.iter().zip(&timeline.recording().commands);
-            let shared = pairs.take_while(|(one, other)| one == other).count();
-            let mut own = commands[shared..].iter();
-            own.all(|(moment, _)| self.random_turns.contains(moment))
+            // Histories mostly differ near their ends, so the comparison begins there.
+            let newest_first = timeline.branches()[index].recording.commands.iter().enumerate().rev();
+            let mut must_be_shared = newest_first.skip_while(|(_, (moment, _))| self.random_turns.contains(moment));
+            must_be_shared.all(|(position, command)| current.get(position) == Some(command))
         };
         let newest_first = (0..timeline.branches().len()).rev();
         newest_first.filter(is_spare).skip(SPARE_BRANCHES_MAX).collect()
