@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use playground_model::cluster::ClusterSettings;
 use playground_model::details::Details;
-use playground_model::{Activity, Scene, Selection};
+use playground_model::{Activity, Lane, Mark, Scene, Selection};
 use raft_sim::Timeline;
 
 use super::clients::{LatestAnswers, clients_with_answers};
@@ -41,6 +41,8 @@ pub struct SceneBuilder {
     last: Rc<Scene>,
     logs: LogRowBuilder,
     answers: LatestAnswers,
+    /// How many milestones the last scene's lanes and marks were derived from.
+    milestone_count: usize,
     /// Whether the history has changed since the last scene, so that its event and message ids may now mean something
     /// else.
     history_changed: bool,
@@ -129,7 +131,7 @@ impl SceneBuilder {
         let story = narrator.latest(world.events());
         let last = self.last.clone();
         let same_history = !self.history_changed;
-        let lanes = lanes(timeline);
+        let (lanes, marks) = self.lanes_and_marks(timeline, view.span_us);
         let mut menu = view.marked.and_then(|marked| server_menu(world, marked));
         if let Some((menu, practice)) = menu.as_mut().zip(view.practice.as_ref()) {
             menu.limit(practice);
@@ -145,7 +147,7 @@ impl SceneBuilder {
                 properties(timeline, same_history.then_some(&*last.properties)),
             ),
             seen: shared(&last.seen, sometimes_properties(world)),
-            marks: shared(&last.marks, marks(timeline.milestones(), view.span_us)),
+            marks,
             selection: view.selection,
             can_go_back: view.can_go_back,
             marked: view.marked,
@@ -163,7 +165,7 @@ impl SceneBuilder {
             branches: view.branches,
             sequence: shared_rc(last.sequence.as_ref(), view.sequence.clone()),
             branch_list: shared_rc(last.branch_list.as_ref(), view.branch_list.clone()),
-            lanes: shared(&last.lanes, thinned(lanes, &last.lanes, view.span_us)),
+            lanes,
             next_write: (
                 shared_str(&last.next_write.0, &view.next_write.0),
                 shared_str(&last.next_write.1, &view.next_write.1),
@@ -175,6 +177,26 @@ impl SceneBuilder {
             span_us: view.span_us,
             ..ring
         }
+    }
+
+    /// The time slider's contents. Finding them takes a pass over all milestones, to which a history only ever adds.
+    fn lanes_and_marks(&mut self, timeline: &Timeline, span_us: u64) -> (Rc<[Lane]>, Rc<[Mark]>) {
+        let last = &self.last;
+        let milestones = timeline.milestones();
+        let servers = timeline.world().servers().iter().map(|server| server.id().0);
+        let has_same_inputs = !self.history_changed
+            && milestones.len() == self.milestone_count
+            && span_us == last.span_us
+            && servers.eq(last.lanes.iter().map(|lane| lane.server));
+        if has_same_inputs {
+            return (Rc::clone(&last.lanes), Rc::clone(&last.marks));
+        }
+        self.milestone_count = milestones.len();
+        let lanes = thinned(lanes(timeline), &last.lanes, span_us);
+        (
+            shared(&last.lanes, lanes),
+            shared(&last.marks, marks(milestones, span_us)),
+        )
     }
 }
 
