@@ -40,11 +40,16 @@ impl Fingerprints {
         self.0.last().map(|last| last.step)
     }
 
-    /// The step from which on another history differs; `None` if it has the same commands.
-    pub(crate) fn divergence(&self, other: &Fingerprints) -> Option<u64> {
+    /// How many commands two histories have in common at their start.
+    pub(crate) fn shared_commands(&self, other: &Fingerprints) -> usize {
         // Histories mostly differ near their ends.
         let last_shared = self.0.iter().zip(&other.0).rposition(|(mine, theirs)| mine == theirs);
-        let shared = last_shared.map_or(0, |position| position + 1);
+        last_shared.map_or(0, |position| position + 1)
+    }
+
+    /// The step from which on another history differs; `None` if it has the same commands.
+    pub(crate) fn divergence(&self, other: &Fingerprints) -> Option<u64> {
+        let shared = self.shared_commands(other);
         let first_differing = [self.0.get(shared), other.0.get(shared)].into_iter().flatten();
         first_differing.map(|fingerprint| fingerprint.step).min()
     }

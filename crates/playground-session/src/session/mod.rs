@@ -31,6 +31,7 @@ mod actions;
 mod announcer;
 mod clicked_message;
 mod clusters;
+mod code_sizes;
 mod config;
 mod example;
 mod faults;

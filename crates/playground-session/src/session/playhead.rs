@@ -21,10 +21,12 @@ use playground_model::Layers;
 use playground_model::example::Outline;
 use playground_text::Text;
 use playground_view::explain::story::{Narrator, STORY_US};
+use playground_view::queries::past_commands;
 use raft_core::Instant;
-use raft_sim::{CodeSize, Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
+use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
 
 use super::announcer::{Announcer, LastAction, Notice};
+use super::code_sizes::CodeSizes;
 use super::fingerprints::Fingerprints;
 use super::playback::Playback;
 use super::speed::SLOWDOWN_MILLI_MIN;
@@ -57,8 +59,7 @@ pub(crate) struct Playhead {
     timeline: Timeline,
     history: HistoryId,
     fingerprints: Fingerprints,
-    /// The size of the history's code.
-    code_size: CodeSize,
+    code_sizes: CodeSizes,
     narrator: Narrator,
     /// Whether the story may be incomplete at the cursor; see [`Playhead::complete_story`].
     is_story_outdated: bool,
@@ -78,7 +79,7 @@ impl Playhead {
         let mut playhead = Playhead {
             history: HistoryId::new(),
             fingerprints: Fingerprints::default(),
-            code_size: CodeSize::of(&timeline.recording().config, &[]),
+            code_sizes: CodeSizes::new(&timeline.recording().config),
             narrator: Narrator::new(&timeline),
             is_story_outdated: false,
             user_actions: UserActions::default(),
@@ -125,26 +126,17 @@ impl Playhead {
 
     /// How many of the recorded commands come before the cursor.
     pub(crate) fn commands_done(&self) -> usize {
-        let commands = &self.timeline.recording().commands;
-        commands.partition_point(|(moment, _)| moment.step < self.world().steps())
+        past_commands(&self.timeline).len()
     }
 
     /// Whether the history's code can still be opened if these commands are recorded at the cursor.
     pub(crate) fn has_room_for(&self, commands: &[Command]) -> bool {
-        let mut size = self.code_size_at_cursor();
+        let mut size = self.code_sizes.after(past_commands(&self.timeline));
         let Moment { step, at } = self.timeline.moment();
         for (step, command) in (step..).zip(commands) {
             size.add(Moment { step, at }, command);
         }
         size.fits()
-    }
-
-    fn code_size_at_cursor(&self) -> CodeSize {
-        let recording = self.timeline.recording();
-        match self.commands_done() {
-            done if done == self.code_size.commands() => self.code_size.clone(),
-            done => CodeSize::of(&recording.config, &recording.commands[..done]),
-        }
     }
 
     /// The length of the time slider: a round number beyond the end of the history, so that it rarely changes. It
@@ -397,12 +389,12 @@ impl Playhead {
         self.narrator.forget_future(&self.timeline);
         self.playback.cut();
         self.unreported_from.get_or_insert(self.timeline.moment());
-        self.code_size = self.code_size_at_cursor();
         self.timeline.record(command);
         self.history = HistoryId::new();
-        if let Some((moment, command)) = self.timeline.recording().commands.last() {
+        let commands = &self.timeline.recording().commands;
+        if let [earlier @ .., (moment, command)] = &commands[..] {
             self.fingerprints.record(*moment, command);
-            self.code_size.add(*moment, command);
+            self.code_sizes.follow(commands, earlier.len());
         }
         self.user_actions.add_step(&self.timeline, &mut self.narrator);
     }
@@ -438,6 +430,7 @@ impl Playhead {
     pub(crate) fn replace_timeline(&mut self, timeline: Timeline) -> Timeline {
         self.narrator = Narrator::new(&timeline);
         self.cut();
+        self.code_sizes = CodeSizes::new(&timeline.recording().config);
         let old = std::mem::replace(&mut self.timeline, timeline);
         self.renew_history();
         old
@@ -471,10 +464,11 @@ impl Playhead {
     }
 
     fn renew_history(&mut self) {
-        let recording = self.timeline.recording();
+        let commands = &self.timeline.recording().commands;
         self.history = HistoryId::new();
-        self.fingerprints = Fingerprints::of(&recording.commands);
-        self.code_size = CodeSize::of(&recording.config, &recording.commands);
+        let old = std::mem::replace(&mut self.fingerprints, Fingerprints::of(commands));
+        self.code_sizes
+            .follow(commands, self.fingerprints.shared_commands(&old));
     }
 }
 
