@@ -121,3 +121,85 @@ export async function openSequence(name) {
   }
   return performance.now() - start;
 }
+
+/**
+ * Starts timing the gaps between frames. `stopAfter` returns the longest gap, once a selector matches and no work is in
+ * progress. It watches a little longer, to include what an interaction leaves to timers, such as saving the page's state.
+ */
+export async function startFrameWatch({ shadowRoot }) {
+  const AFTERMATH_MS = 500;
+  const PATIENCE_MS = 60_000;
+  const BUSY = ".reading, [aria-busy=true]";
+
+  await new Promise(requestAnimationFrame);
+  let longestMs = 0;
+  let lastMs = performance.now();
+  let request = requestAnimationFrame(function noteFrame() {
+    longestMs = Math.max(longestMs, performance.now() - lastMs);
+    lastMs = performance.now();
+    request = requestAnimationFrame(noteFrame);
+  });
+
+  const stopAfter = async (result = "*") => {
+    const startMs = performance.now();
+    let pendingMs = startMs;
+    do {
+      await new Promise(requestAnimationFrame);
+      if (!shadowRoot.querySelector(result) || shadowRoot.querySelector(BUSY)) pendingMs = lastMs;
+      if (lastMs > startMs + PATIENCE_MS) throw new Error(`${result} did not appear`);
+    } while (lastMs < pendingMs + AFTERMATH_MS);
+    cancelAnimationFrame(request);
+    return longestMs;
+  };
+  return { stopAfter };
+}
+
+/**
+ * Crashes, restarts, splits, heals and writes, with `gapUs` of cluster time after each command. Returns how long each
+ * command took, together with its seek and its rendering.
+ */
+export async function recordFaults(element, { commands, gapUs }) {
+  element.pause();
+  const servers = element.snapshot().servers.map(({ id }) => id);
+  let nowUs = element.snapshot().nowUs;
+  let victim;
+  const round = [
+    (nth) => element.crash((victim = element.snapshot().leader ?? servers[nth % servers.length])),
+    (nth) => element.write("x", String(nth)),
+    () => element.restart(victim),
+    (nth) => element.write("y", String(nth)),
+    () => element.partition([[victim], servers.filter((server) => server !== victim)]),
+    (nth) => element.write("z", String(nth)),
+    () => element.heal(),
+  ];
+
+  const times = [];
+  for (let nth = 0; nth < commands; nth++) {
+    const start = performance.now();
+    round[nth % round.length](nth);
+    element.seek((nowUs += gapUs));
+    await scheduler.postTask(() => {}, { priority: "user-blocking" });
+    times.push(performance.now() - start);
+  }
+  return times;
+}
+
+/** How many frames the browser draws in this time. */
+export async function countFrames(durationMs) {
+  const endMs = performance.now() + durationMs;
+  let frames = 0;
+  while ((await new Promise(requestAnimationFrame)) < endMs) frames++;
+  return frames;
+}
+
+/** Makes the WebAssembly program's memory the global `programMemory`. It must run before the page's scripts. */
+export function exposeProgramMemory() {
+  for (const name of ["instantiate", "instantiateStreaming"]) {
+    const instantiate = WebAssembly[name];
+    WebAssembly[name] = async (...args) => {
+      const result = await instantiate(...args);
+      globalThis.programMemory ??= (result.instance ?? result).exports.memory;
+      return result;
+    };
+  }
+}

@@ -16,6 +16,8 @@ import { fileURLToPath } from "node:url";
 import playwright from "playwright-core";
 
 import { crashAServer, openAndSeek, openSequence, saveClip, timeSeeks } from "./bench-in-page.mjs";
+import { median, percentile, readMainThreadClocks, report } from "./figures.mjs";
+import { measureGrowth, measureHour, measurePhone, measureRandomFaults, measureSavedTrace } from "./responses.mjs";
 import { pageFolder } from "../support/machine.mjs";
 import { chromium } from "../playwright.config.mjs";
 import { serve } from "../support/server.mjs";
@@ -31,9 +33,6 @@ const CROWDED = "index.html?nodes=9&writes-per-second=1000&duplication=10&seed=7
 // The latency is in milliseconds, and the throughputs are in bytes per second.
 const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8 };
 
-const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
-const percentile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) * share)];
-
 // The measurements, by their names on the command line.
 const measurements = {
   arriving: measureFirstVisit,
@@ -45,6 +44,11 @@ const measurements = {
   turning: measureSimulation,
   opening: measureLongTraces,
   clips: measureClips,
+  phone: () => measurePhone(site),
+  hour: () => measureHour(site),
+  growth: () => measureGrowth(site),
+  faults: () => measureRandomFaults(site),
+  saving: () => measureSavedTrace(site),
 };
 
 const asked = process.argv.slice(2);
@@ -53,27 +57,12 @@ if (unknown) {
   throw new Error(`There is no measurement "${unknown}". Choose from: ${Object.keys(measurements).join(", ")}`);
 }
 
-let areBudgetsMet = true;
-
-/** Prints a figure. Its budget is either `atMost` or `atLeast`. A figure without a budget or an aim is a yardstick. */
-function report(name, figure, unit, { atMost, atLeast, aim } = {}) {
-  let verdict = aim ? "no budget" : "yardstick";
-  const budget = atMost ?? atLeast;
-  if (budget !== undefined) {
-    const isUpperLimit = atMost !== undefined;
-    const isMet = isUpperLimit ? figure <= budget : figure >= budget;
-    verdict = `${isUpperLimit ? "at most" : "at least"} ${String(budget).padStart(6)}  ${isMet ? "met" : "MISSED"}`;
-    areBudgetsMet &&= isMet;
-  }
-  if (aim) verdict += ` (aim ${aim})`;
-  console.log(`${name.padEnd(64)} ${figure.toFixed(2).padStart(10)} ${unit.padEnd(26)} ${verdict}`);
-}
-
 const dist = await serve(pageFolder, 0);
 const yardsticks = await serve(fileURLToPath(new URL(".", import.meta.url)), 0);
 const urlOf = (server, path) => `http://127.0.0.1:${server.address().port}/${path}`;
 
 const browser = await playwright.chromium.launch(chromium.launchOptions);
+const site = { browser, urlOf: (path) => urlOf(dist, path) };
 try {
   for (const [name, measure] of Object.entries(measurements)) {
     if (asked.length && !asked.includes(name)) continue;
@@ -85,7 +74,6 @@ try {
   dist.close();
   yardsticks.close();
 }
-process.exitCode = areBudgetsMet ? 0 : 1;
 
 /**
  * A first visit on Slow 4G, with Brotli, until a click has crashed a server. Only the time after the download has a
@@ -219,12 +207,6 @@ async function measureBusyShare(address, prepare) {
   await page.context().close();
   if (!moved) throw new Error(`time is stuck at ${simulatedBeforeUs}`);
   return (after.busySeconds - before.busySeconds) / (after.wallSeconds - before.wallSeconds);
-}
-
-async function readMainThreadClocks(client) {
-  const { metrics } = await client.send("Performance.getMetrics");
-  const value = (name) => metrics.find((metric) => metric.name === name).value;
-  return { wallSeconds: value("Timestamp"), busySeconds: value("TaskDuration") };
 }
 
 /** The simulated time of the playground that is measured, if the page has one. */
