@@ -4,15 +4,21 @@
 //! no render. A lane consists of *stretches*, during which its server keeps one role and term. *Marks* are single
 //! events, such as an election or a crash. Rows count from 0 and servers from 1.
 //!
+//! A long history has thousands of stretches and marks. Each element slows down every change of style on the page, so
+//! stretches that look alike share a path, and so do marks that are too many to tell apart.
+//!
 //! The layers are, from back to front: the stretches, a cover over the time that has not been simulated, the marks and
 //! the cursor. Nothing rendered here depends on the current time. The painter moves the cover and the cursor, and
 //! writes the slider's `aria-valuenow`, from which the keyboard listener reads the time. (The *painter* is the
 //! code that updates the DOM directly in each animation frame, without a Yew render.)
 
+use std::collections::BTreeMap;
+use std::fmt::Write;
+use std::ops::Range;
 use std::rc::Rc;
 
 use playground_session::layout::{is_dense, tenths};
-use playground_session::model::{Lane, Mark, MarkKind, Role, Stretch};
+use playground_session::model::{Lane, Mark, MarkKind, Role};
 use playground_session::palette::term_class;
 use playground_text::{Locale, Text, controls, events, story, time};
 use yew::prelude::*;
@@ -26,6 +32,10 @@ const EMPTY_LANE_HEIGHT_PX: u64 = 4;
 const COMMIT_HALF_HEIGHT_PX: f64 = 5.5;
 /// There can be hundreds of marks. They are rendered in groups, so that only the last group changes.
 const MARKS_PER_GROUP: usize = 32;
+/// With more elections, crashes and restarts than this, their symbols would cover each other.
+const SYMBOLS_MAX: usize = 150;
+/// A path cannot have percentages as coordinates, so it is drawn this wide and then stretched to the slider's width.
+const PATH_WIDTH: u64 = 10_000;
 /// How many marks with the same time can have distinct Yew keys.
 const KEYS_PER_US: u64 = 64;
 
@@ -80,18 +90,24 @@ pub(crate) fn view(props: &Props, history: &History) -> Html {
     }
 }
 
-/// The stretches, and the dashed pattern that fills those of a crashed server.
 fn stretches_layer(stretches: &Part, height: u64) -> Html {
     html! {
-        <svg class="past" height={height.to_string()} aria-hidden="true">
-            <defs>
-                <pattern id="down" width="7" height="16" patternUnits="userSpaceOnUse">
-                    <path class="down" d="M0.5 6.5H4.5M0.5 9.5H4.5" />
-                </pattern>
-            </defs>
-            { stretches.html() }
+        <svg class="past" height={height.to_string()} aria-hidden="true">{ stretched(stretches.html(), height) }</svg>
+    }
+}
+
+/// Fits paths that are [`PATH_WIDTH`] wide to the slider.
+fn stretched(paths: Html, height: u64) -> Html {
+    let view_box = format!("0 0 {PATH_WIDTH} {height}");
+    html! {
+        <svg viewBox={view_box} height={height.to_string()} preserveAspectRatio="none" overflow="visible">
+            { paths }
         </svg>
     }
+}
+
+fn path_x(us: u64, span_us: u64) -> u64 {
+    us * PATH_WIDTH / span_us.max(1)
 }
 
 /// Empty lanes, which cover the time that has not been simulated yet.
@@ -140,14 +156,19 @@ struct LaneProps {
 
 /// The stretches of a lane. The last one extends to the right end.
 fn lane_view(LaneProps { lane, row, span_us }: &LaneProps) -> Html {
-    let bars = lane.stretches.iter().enumerate().map(|(index, &stretch)| {
+    let mut paths: BTreeMap<_, String> = BTreeMap::new();
+    for (index, stretch) in lane.stretches.iter().enumerate() {
         let until_us = lane.stretches.get(index + 1).map_or(*span_us, |next| next.from_us);
-        stretch_bar(stretch, until_us, *row, *span_us)
-    });
+        let [left, right] = [stretch.from_us, until_us].map(|us| path_x(us, *span_us));
+        let classes = (role_class(stretch.role), term_class(stretch.term));
+        add_bar(paths.entry(classes).or_default(), stretch.role, left..right, *row);
+    }
     html! {
         <g>
             { empty_lane(*row) }
-            { for bars }
+            { for paths.into_iter().map(|((role, term), d)| html! {
+                <path class={classes!("stretch", role, term)} {d} />
+            }) }
         </g>
     }
 }
@@ -158,21 +179,20 @@ fn empty_lane(row: u64) -> Html {
     html! { <rect class="lane" y={y.to_string()} height={EMPTY_LANE_HEIGHT_PX.to_string()} width="100%" /> }
 }
 
-/// A period that a server spends in one role and term.
-fn stretch_bar(Stretch { from_us, role, term }: Stretch, until_us: u64, row: u64, span_us: u64) -> Html {
-    // Roles differ in height as well as in color.
-    let height = match role {
+/// Adds a stretch to a path. Roles differ in height as well as in color. A crashed server gets two dashed lines.
+fn add_bar(path: &mut String, role: Role, Range { start, end }: Range<u64>, row: u64) {
+    let middle = LANE_HEIGHT_PX * row + LANE_HEIGHT_PX / 2;
+    let height: u32 = match role {
         Role::Leader => 11,
         Role::PreCandidate | Role::Candidate => 8,
         Role::Follower => 5,
-        Role::Crashed => LANE_HEIGHT_PX,
+        Role::Crashed => {
+            let _ = write!(path, "M{start} {middle}m0 -1.5H{end}M{start} {middle}m0 1.5H{end}");
+            return;
+        }
     };
-    let middle = (LANE_HEIGHT_PX * row + LANE_HEIGHT_PX / 2) as f64;
-    let y = tenths(middle - height as f64 / 2.0).to_string();
-    let height = height.to_string();
-    let width = percent(until_us.saturating_sub(from_us), span_us);
-    let class = classes!("stretch", role_class(role), term_class(term));
-    html! { <rect {class} x={percent(from_us, span_us)} {y} {height} {width} rx="1" /> }
+    let top = tenths(middle as f64 - f64::from(height) / 2.0);
+    let _ = write!(path, "M{start} {top}H{end}v{height}H{start}Z");
 }
 
 #[derive(PartialEq)]
@@ -186,17 +206,47 @@ struct MarksProps {
 
 pub(crate) fn marks(props: &Props) -> Html {
     let names: Rc<[Text]> = props.lanes.iter().map(|lane| lane.name.clone()).collect();
-    let groups = props.marks.chunks(MARKS_PER_GROUP).map(|marks| MarksProps {
+    let height = LANE_HEIGHT_PX * names.len() as u64;
+    let is_routine = |mark: &&Mark| matches!(mark.kind, MarkKind::Elected | MarkKind::Crashed | MarkKind::Restarted);
+    let is_crowded = props.marks.iter().filter(is_routine).count() > SYMBOLS_MAX;
+    let symbols = props.marks.iter().filter(|mark| !is_crowded || !is_routine(mark));
+    let symbols: Vec<Mark> = symbols.copied().collect();
+
+    let groups = symbols.chunks(MARKS_PER_GROUP).map(|marks| MarksProps {
         marks: marks.into(),
         names: names.clone(),
         span_us: props.span_us,
-        height: LANE_HEIGHT_PX * names.len() as u64,
+        height,
         locale: props.ui.locale,
     });
-    (0..)
-        .zip(groups)
+    let groups = (0..).zip(groups);
+    let groups: Html = groups
         .map(|(key, marks)| Part::new(mark_group, marks).keyed(key))
-        .collect()
+        .collect();
+    html! {
+        <>
+            if is_crowded { { stretched(ticks(props), height) } }
+            { groups }
+        </>
+    }
+}
+
+/// Draws elections and crashes as short lines. A restart shows as the end of its server's dashes.
+fn ticks(props: &Props) -> Html {
+    let path_of = |kind: MarkKind| {
+        let mut path = String::new();
+        for mark in props.marks.iter().filter(|mark| mark.kind == kind) {
+            let x = path_x(mark.at_us, props.span_us);
+            let _ = write!(path, "M{x} {}m0 -2v-12", LANE_HEIGHT_PX * mark.server);
+        }
+        path
+    };
+    html! {
+        <>
+            <path class="elections" d={path_of(MarkKind::Elected)} />
+            <path class="crashes" d={path_of(MarkKind::Crashed)} />
+        </>
+    }
 }
 
 fn mark_group(props: &MarksProps) -> Html {
