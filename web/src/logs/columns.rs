@@ -19,8 +19,8 @@ const SPARE_AT_END: i32 = 3;
 /// The steps rendered in addition to those that fit: one on each side, and two because both the scroll position and the
 /// width are rounded down to whole steps.
 const SPARE_STEPS: i32 = 4;
-/// Until the table has been measured, it renders enough columns for a wide screen.
-const UNMEASURED_COLUMNS: u64 = 40;
+/// Until the table has been measured, it renders enough columns for a laptop. Measuring restyles every cell.
+const UNMEASURED_COLUMNS: u64 = 14;
 
 /// Which columns are rendered: the visible ones and a few on both sides, so that logs can have any length.
 #[derive(Clone, Copy, PartialEq)]
