@@ -35,13 +35,21 @@ const LEAD_IN_US: u64 = 10_000;
 
 /// Converts a played scenario into an example. `code` is its recording, positioned at the first stop, and `end`
 /// is the moment at which it ends. The ID, the twin and the outcomes are left empty for the caller to fill in.
-pub(super) fn to_example(scenario: &Scenario, play: &Play, end: Moment, code: Rc<str>, lang: Lang) -> Example {
+/// `history` has been replayed at least up to the first stop.
+pub(super) fn to_example(
+    scenario: &Scenario,
+    play: &Play,
+    history: &Timeline,
+    end: Moment,
+    code: Rc<str>,
+    lang: Lang,
+) -> Example {
     let localized = |text: &LocalizedText| in_lang(text, lang);
     let mut stops = to_stops(scenario, play, end, lang);
     let search_terms = search_terms(scenario, lang);
 
-    let sequence = to_sequence_options(scenario, play, stops[0].moment(), lang);
-    let start = plot_start(play, &sequence).min(stops[0].moment());
+    let sequence = to_sequence_options(scenario, play, history, stops[0].moment(), lang);
+    let start = plot_start(play, history, &sequence).min(stops[0].moment());
     add_outlines(scenario, play, &mut stops, lang);
     // Record at each stop how far the leader has lowered its followers' nextIndex since the previous one.
     add_steps_back(&play.recording, &mut stops);
@@ -99,7 +107,7 @@ fn subject(play: &Play, stops: &[Stop]) -> Option<String> {
 
 /// Where the film begins: with the sequence diagram, and before any command at that time. If the author has something
 /// to say before then, the opening is part of the first step.
-fn plot_start(play: &Play, sequence: &SequenceOptions) -> Moment {
+fn plot_start(play: &Play, history: &Timeline, sequence: &SequenceOptions) -> Moment {
     let at = match play.narration.first() {
         Some(line) if line.moment.at.0 < sequence.from_us => play.plot_start.unwrap_or_default(),
         // A first line that only sets the scene would have a frozen picture, so it gets the last messages before it.
@@ -113,7 +121,7 @@ fn plot_start(play: &Play, sequence: &SequenceOptions) -> Moment {
     let mut commands = play.recording.commands.iter().map(|&(moment, _)| moment);
     let first_command = commands.find(|moment| moment.at == at && moment.step >= sequence.from_step.unwrap_or(0));
     first_command.unwrap_or_else(|| {
-        let mut timeline = Timeline::replay(play.recording.clone());
+        let mut timeline = history.clone();
         timeline.seek_to(at);
         timeline.moment()
     })
@@ -186,14 +194,20 @@ fn awaited_by(condition: &Condition) -> Awaited {
 }
 
 /// The sequence diagram's options: those that the script sets, and those that depend on how it played.
-fn to_sequence_options(scenario: &Scenario, play: &Play, first_stop: Moment, lang: Lang) -> SequenceOptions {
+fn to_sequence_options(
+    scenario: &Scenario,
+    play: &Play,
+    history: &Timeline,
+    first_stop: Moment,
+    lang: Lang,
+) -> SequenceOptions {
     let DiagramStarts { start, breaks } = diagram_starts(scenario, play);
 
     // Start at `begin the diagram`, or else after the election that `leader:` asks for. If the script has neither,
     // choose a time from the recording.
     let from_us = match start.map(|start| start.at).or(play.plot_start) {
         Some(at) => at.0,
-        None => plot_start_us(&play.recording, first_stop),
+        None => plot_start_us(history, first_stop),
     };
 
     // The operator needs a lifeline only if the diagram includes one of its requests to the leader.

@@ -179,7 +179,7 @@ impl ScenarioRun {
         check_decodable(&code, failure)?;
         let flaws = self.attempts.flaws(self.audience);
 
-        let mut example = to_example(self.attempts.scenario(), &play, last, code.into(), lang);
+        let mut example = to_example(self.attempts.scenario(), &play, &timeline, last, code.into(), lang);
         // If the script has no captions, the example's last stop says how the script went.
         if play.stops.is_empty()
             && let Some(end) = example.stops.last_mut()

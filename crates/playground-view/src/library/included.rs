@@ -164,6 +164,8 @@ fn mentions_no_ops(example: &Example) -> bool {
 
 struct PlayedScenario {
     play: Play,
+    /// Replayed up to the first stop.
+    timeline: Timeline,
     /// The recording's code, positioned at the first stop.
     code: Rc<str>,
 }
@@ -172,22 +174,35 @@ impl PlayedScenario {
     fn of(scenario: &Scenario) -> PlayedScenario {
         let play = scenario.play();
         let first = play.stops.first().map_or(play.end, |stop| stop.moment);
+        let timeline = replayed_until(&play, first);
         PlayedScenario {
-            code: code_at(&play, first),
+            code: code_at(&timeline, first),
+            timeline,
             play,
         }
     }
 
     fn to_example(&self, scenario: &Scenario, lang: Lang) -> Example {
-        to_example(scenario, &self.play, self.play.end, self.code.clone(), lang)
+        to_example(
+            scenario,
+            &self.play,
+            &self.timeline,
+            self.play.end,
+            self.code.clone(),
+            lang,
+        )
     }
 }
 
-/// Encodes a recording so that it opens at `moment`. This takes a replay, because a code includes the trace hash.
-fn code_at(play: &Play, moment: Moment) -> Rc<str> {
+fn replayed_until(play: &Play, moment: Moment) -> Timeline {
     let mut timeline = Timeline::replay(play.recording.clone());
     timeline.seek(moment);
-    Code::new(play.recording.clone(), moment, timeline.world().trace_hash())
+    timeline
+}
+
+/// Encodes a history so that it opens at `moment`. The cursor must be there, because a code includes the trace hash.
+fn code_at(timeline: &Timeline, moment: Moment) -> Rc<str> {
+    Code::new(timeline.recording().clone(), moment, timeline.world().trace_hash())
         .encode()
         .into()
 }
@@ -218,12 +233,13 @@ impl Twin {
         };
 
         let stop = blank_stop(ends.on.moment());
-        let sequence = to_sequence_options(scenario, &play, stop.moment(), Lang::En);
-        let start = plot_start(&play, &sequence).min(stop.moment());
+        let timeline = replayed_until(&play, stop.moment());
+        let sequence = to_sequence_options(scenario, &play, &timeline, stop.moment(), Lang::En);
+        let start = plot_start(&play, &timeline, &sequence).min(stop.moment());
         Twin {
             rule,
             start,
-            code: code_at(&play, ends.on.moment()),
+            code: code_at(&timeline, stop.moment()),
             cast: cast(&play, start, std::slice::from_ref(&stop)),
             stop,
             ends,

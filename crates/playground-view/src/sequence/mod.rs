@@ -23,7 +23,7 @@ mod states;
 pub(crate) use messages::operator_request;
 
 use raft_core::{ElectionStyle, Instant, Rule};
-use raft_sim::{Command, Cursor, EventId, MilestoneKind, Moment, Recording, Timeline, World};
+use raft_sim::{Command, Cursor, EventId, MilestoneKind, Moment, Timeline, World};
 
 use self::events::{Listener, cuts, log_of};
 use self::recorder::READ_ITEMS_MAX;
@@ -39,6 +39,9 @@ pub const MILESTONES_MAX: usize = 60;
 pub const ITEMS_MAX: usize = 100;
 /// An example's diagram reaches back much further, to keep its beginning. It is shortened in the middle when drawn.
 const PLOT_MILESTONES_MAX: usize = 1_000;
+/// However few milestones there are, a diagram reaches back only so many steps, because it has to replay them at once.
+const STEPS_MAX: u64 = 30_000;
+const PLOT_STEPS_MAX: u64 = 100_000;
 /// How long before the window the recording starts.
 const WARM_UP_US: u64 = 400_000;
 /// If the diagram begins this far beyond what has been replayed, a new replay starts from a checkpoint.
@@ -66,7 +69,7 @@ struct Causes {
 /// How far back a diagram goes.
 struct Window {
     from_us: u64,
-    /// Where the author wants the diagram to begin. `from_us` is later if that is too many milestones ago.
+    /// Where the author wants the diagram to begin. `from_us` is later if that is too long ago.
     plot_start_us: Option<u64>,
     /// The step of the break at which the diagram begins, if it begins at one.
     break_step: Option<u64>,
@@ -178,20 +181,23 @@ impl SequenceView {
 
 impl Window {
     fn new(timeline: &Timeline, plot: Option<&Plot>, until: Moment) -> Window {
-        // A workload produces events without end, so an example with one gets the default limits.
-        let keeps_beginning = plot.is_some() && timeline.recording().config.workload.is_none();
-        let milestones_max = if keeps_beginning {
-            PLOT_MILESTONES_MAX
-        } else {
-            MILESTONES_MAX
-        };
-        let earliest_us = milestones_ago_us(timeline, until, milestones_max);
-
         // A reader who rewinds to before the plot's start sees what led to it.
         let start_us = plot.map(|plot| if plot.from_us <= until.at.0 { plot.from_us } else { 0 });
-
-        // The latest break replaces the plot's start, unless it is too many milestones ago.
         let last_break = plot.and_then(|plot| plot.last_break_before(until.step));
+        let beginning_us = last_break.map(|(_, break_us)| break_us).or(start_us);
+
+        // A workload produces events without end, so an example with one gets the default limits. So does one whose
+        // beginning is out of reach anyway.
+        let plot_reach_us = reach_us(timeline, until, PLOT_MILESTONES_MAX, PLOT_STEPS_MAX);
+        let has_workload = timeline.recording().config.workload.is_some();
+        let keeps_beginning = !has_workload && beginning_us.is_some_and(|us| us >= plot_reach_us);
+        let earliest_us = if keeps_beginning {
+            plot_reach_us
+        } else {
+            reach_us(timeline, until, MILESTONES_MAX, STEPS_MAX)
+        };
+
+        // The latest break replaces the plot's start, unless it is too long ago.
         let (break_step, plot_start_us) = match last_break {
             Some((step, break_us)) if break_us >= earliest_us => (Some(step), Some(break_us)),
             _ => (None, start_us),
@@ -281,11 +287,13 @@ impl InitialState {
     }
 }
 
-/// The time `count` milestones before `until`, or 0 if there have been fewer.
-fn milestones_ago_us(timeline: &Timeline, until: Moment, count: usize) -> u64 {
+/// The earliest time that is within so many milestones, and about so many steps, before `until`.
+fn reach_us(timeline: &Timeline, until: Moment, milestones_max: usize, steps_max: u64) -> u64 {
     let milestones = timeline.milestones();
     let passed = milestones.partition_point(|milestone| milestone.moment.step <= until.step);
-    passed.checked_sub(count).map_or(0, |nth| milestones[nth].moment.at.0)
+    let by_milestones = passed.checked_sub(milestones_max).map(|nth| milestones[nth].moment.at);
+    let by_steps = timeline.rough_time_of(until.step.saturating_sub(steps_max));
+    by_steps.max(by_milestones.unwrap_or_default()).0
 }
 
 /// Each zone's name and the ids of its servers, including those that have yet to join.
@@ -302,19 +310,18 @@ fn zones(world: &World) -> Vec<(String, Vec<u64>)> {
 /// The default start of an example's diagram, which skips an election that only sets the stage.
 ///
 /// This is the time of the first command other than a forced timeout, provided that exactly one leader has been elected
-/// by then and the first caption, at `first_stop`, does not come earlier. Otherwise it is 0.
-pub(crate) fn plot_start_us(recording: &Recording, first_stop: Moment) -> u64 {
+/// by then and the first caption, at `first_stop`, does not come earlier. Otherwise it is 0. The timeline must have
+/// reached that caption.
+pub(crate) fn plot_start_us(timeline: &Timeline, first_stop: Moment) -> u64 {
     let is_setup = |command: &Command| matches!(command, Command::TimeOut { .. });
-    let mut commands = recording.commands.iter();
+    let mut commands = timeline.recording().commands.iter();
     match commands.find(|(_, command)| !is_setup(command)) {
-        Some(&(first, _)) if first.step <= first_stop.step && leaders_elected_by(recording, first) == 1 => first.at.0,
+        Some(&(first, _)) if first.step <= first_stop.step && leaders_elected_by(timeline, first) == 1 => first.at.0,
         _ => 0,
     }
 }
 
-fn leaders_elected_by(recording: &Recording, moment: Moment) -> usize {
-    let mut timeline = Timeline::replay(recording.clone());
-    timeline.seek(moment);
+fn leaders_elected_by(timeline: &Timeline, moment: Moment) -> usize {
     let elections = timeline
         .milestones()
         .iter()

@@ -14,6 +14,12 @@ impl Timeline {
         self.advance_cursor(&mut self.cursor_before(from), until, |_, event| observe(event));
     }
 
+    /// The time of the last checkpoint up to a step. Finding the step's own time would take a replay.
+    #[must_use]
+    pub fn rough_time_of(&self, step: u64) -> Instant {
+        self.last_checkpoint(|moment| moment.step <= step).world.now()
+    }
+
     /// Looks up a message that was sent in `event`.
     #[must_use]
     pub fn message_sent(&self, event: &Event, message: MessageId) -> Option<InFlight> {
