@@ -134,7 +134,9 @@ function asExpression(file) {
   if (file.endsWith(".json")) return content.toString();
   if (file.endsWith(".txt")) return JSON.stringify(content.toString());
   // One character per byte, because Base64 would compress badly.
-  return `Uint8Array.from(${JSON.stringify(content.toString("latin1"))}, (byte) => byte.charCodeAt(0))`;
+  // `Uint8Array.from` would iterate over the string, which is several times slower.
+  const decode = "(text) => new Uint8Array(text.length).map((_, at) => text.charCodeAt(at))";
+  return `(${decode})(${JSON.stringify(content.toString("latin1"))})`;
 }
 
 /**
