@@ -11,12 +11,12 @@ mod lexicon;
 mod ranking;
 mod spelling;
 
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use playground_text::{Text, problems};
 
-use self::index::{Index, Query};
+use self::index::{Index, IndexBuilder, Query};
 use self::ranking::Match;
 use super::Library;
 use crate::example::Example;
@@ -53,13 +53,37 @@ impl Library {
 
     /// Whether the search completes and corrects the words `typed` to the words `meant`.
     pub fn reads_as(&self, typed: &str, meant: &str) -> bool {
-        let index = self.index.0.get_or_init(|| Index::new(self));
-        index.speller.stems(typed) == lexicon::stems(meant)
+        self.index().speller.stems(typed) == lexicon::stems(meant)
+    }
+
+    /// Builds a piece of the index, so that the first search does not have to. Returns whether there is more to do.
+    pub fn prepare_search(&self) -> bool {
+        if self.index.finished.get().is_some() {
+            return false;
+        }
+        let mut builder = self.take_index_builder();
+        if builder.advance() {
+            self.index.builder.replace(Some(builder));
+        } else {
+            self.index.finished.get_or_init(|| builder.finish());
+        }
+        true
+    }
+
+    fn index(&self) -> &Index {
+        self.index.finished.get_or_init(|| self.take_index_builder().finish())
+    }
+
+    fn take_index_builder(&self) -> Box<IndexBuilder> {
+        self.index
+            .builder
+            .take()
+            .unwrap_or_else(|| Box::new(IndexBuilder::new(self)))
     }
 
     /// The examples that match a query. Direct matches come first, and the others follow by score.
     pub fn search(&self, query: &str) -> Vec<SearchHit> {
-        let index = self.index.0.get_or_init(|| Index::new(self));
+        let index = self.index();
         let query = index.query(query);
         let matches = ranking::rank(index, &query);
         let has_relevant_match = matches.iter().any(|found| found.fits);
@@ -139,9 +163,12 @@ impl Directness {
     }
 }
 
-/// The search index, built on the first search.
+/// The search index, which is finished by the first search at the latest.
 #[derive(Clone, Debug, Default)]
-pub(super) struct SearchIndex(OnceCell<Index>);
+pub(super) struct SearchIndex {
+    builder: RefCell<Option<Box<IndexBuilder>>>,
+    finished: OnceCell<Index>,
+}
 
 /// The index is only a cache, so it never makes two libraries unequal.
 impl PartialEq for SearchIndex {

@@ -84,27 +84,51 @@ pub(super) struct Query {
     pub(super) words: Vec<(Feature, f32)>,
 }
 
-impl Index {
-    pub(super) fn new(library: &Library) -> Index {
-        let lexicon = Lexicon::new(&library.synonyms);
-        let mut speller = Speller::new(&library.synonyms);
+/// An index to which the examples are still being added.
+#[derive(Clone, Debug)]
+pub(super) struct IndexBuilder {
+    index: Index,
+    remaining: std::vec::IntoIter<Rc<Example>>,
+}
+
+impl IndexBuilder {
+    pub(super) fn new(library: &Library) -> IndexBuilder {
         let chapters = library.chapters.iter().filter(|chapter| !chapter.is_course);
-        let mut examples: Vec<IndexedExample> = chapters
-            .flat_map(|chapter| &chapter.examples)
-            .map(|example| IndexedExample::new(example, &lexicon, &mut speller))
-            .collect();
-        let weights = inverse_document_frequencies(&examples);
-        for text in examples.iter_mut().flat_map(|example| &mut example.texts) {
-            text.weight = text.terms.iter().map(|term| weights[term]).sum();
-        }
-        Index {
-            lexicon,
-            speller,
-            examples,
-            weights,
+        let examples: Vec<_> = chapters.flat_map(|chapter| chapter.examples.clone()).collect();
+        IndexBuilder {
+            index: Index {
+                lexicon: Lexicon::new(&library.synonyms),
+                speller: Speller::new(&library.synonyms),
+                examples: Vec::new(),
+                weights: HashMap::new(),
+            },
+            remaining: examples.into_iter(),
         }
     }
 
+    /// Adds the next example. Returns whether there was one.
+    pub(super) fn advance(&mut self) -> bool {
+        let Some(example) = self.remaining.next() else {
+            return false;
+        };
+        let index = &mut self.index;
+        let indexed = IndexedExample::new(&example, &index.lexicon, &mut index.speller);
+        index.examples.push(indexed);
+        true
+    }
+
+    pub(super) fn finish(mut self) -> Index {
+        while self.advance() {}
+        let mut index = self.index;
+        index.weights = inverse_document_frequencies(&index.examples);
+        for text in index.examples.iter_mut().flat_map(|example| &mut example.texts) {
+            text.weight = text.terms.iter().map(|term| index.weights[term]).sum();
+        }
+        index
+    }
+}
+
+impl Index {
     pub(super) fn query(&self, text: &str) -> Query {
         let mut query = Query {
             stems: self.speller.stems(text),
@@ -193,7 +217,7 @@ impl IndexedExample {
             worth,
             question,
             terms,
-            // `Index::new` fills this in once every feature's weight is known.
+            // `IndexBuilder::finish` fills this in once every feature's weight is known.
             weight: 0.0,
         });
     }
