@@ -65,7 +65,7 @@ export class Stopwatch {
 
   /** Playwright searches on the page's main thread, so this must be over before the timing begins. */
   async #pointOf(target, share) {
-    await target.evaluate((element) => element.scrollIntoView({ block: "nearest", inline: "nearest" }));
+    await target.evaluate((element) => element.scrollIntoView({ block: "center", inline: "nearest" }));
     const { x, y, width, height } = await target.boundingBox();
     return { x: x + width * share, y: y + height / 2 };
   }

@@ -7,13 +7,15 @@ import { download } from "../element/sharing/download.js";
 import { ImagesBlocked } from "../element/sharing/raster.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
-import { toGIF, toStrip } from "./files.js";
+import { afterFrame } from "../element/pauses.js";
+import { drawGIF, planFrames, stillFile } from "./files.js";
 import { Choices } from "./form.js";
 import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";
 import { Preview } from "./preview.js";
 import { kilobytes, secondsAndFrames } from "./reel.js";
 
 /** @typedef {import("./clip.js").Subject} Subject */
+/** @typedef {import("./files.js").Frames | string} Content A clip's frames, or a strip's SVG. */
 
 /** Lives from the dialog's opening to its closing. */
 export class ClipContent {
@@ -28,8 +30,12 @@ export class ClipContent {
   #pauseButton;
   /** The file's extension. */
   #format;
-  /** @type {number[]} Of the clip in the preview. */
-  #secondsAndFrames = [];
+  /**
+   * The content for the current choices; undefined if those are invalid.
+   * @type {Promise<Content | undefined>}
+   */
+  #content = Promise.resolve(undefined);
+  #isClosed = false;
   /** The name under which the file was last saved. */
   #savedName = "";
   /** @type {AbortController | undefined} */
@@ -50,9 +56,10 @@ export class ClipContent {
     this.#choices.element.addEventListener("change", () => this.#update());
     this.#inputs.append(this.#choices.element);
 
-    this.#pauseButton = button("plain", "", () => {
+    this.#pauseButton = button("plain", words(this.#isPaused ? "play" : "pause"), () => {
       this.#isPaused = !this.#isPaused;
-      this.#update();
+      this.#pauseButton.textContent = words(this.#isPaused ? "play" : "pause");
+      this.#showPreview();
     });
     const saveButtons = formats.map((format, nth) =>
       button(nth === 0 ? "primary" : "", words("save_as", format.toUpperCase()), () => this.#save(format)),
@@ -73,81 +80,87 @@ export class ClipContent {
   }
 
   close() {
+    this.#isClosed = true;
     this.#saving?.abort();
     this.#preview.stop();
     this.#subject.clip.free();
   }
 
-  /** Previews the current choices. */
+  /** Draws and previews the current choices. */
   #update() {
-    const { clip, kind } = this.#subject;
     this.#preview.stop();
-    this.#pauseButton.textContent = this.#words(this.#isPaused ? "play" : "pause");
+    this.#preview.canvas.ariaBusy = "true";
+    /** @type {Promise<Content | undefined>} */
+    const content = afterFrame().then(() => (content === this.#content && !this.#isClosed ? this.#draw() : undefined));
+    this.#content = content;
+    this.#showPreview();
+  }
+
+  #draw() {
+    const { clip, kind } = this.#subject;
+    const options = this.#choices.options();
+    this.#preview.canvas.ariaBusy = null;
     try {
-      if (kind === "strip") {
-        this.#preview.show(clip.strip(this.#choices.options()));
-        this.#showStatus();
-      } else {
-        this.#previewClip();
-      }
+      const content = kind === "strip" ? clip.strip(options) : planFrames(clip, options);
       this.#buttons.disabled = this.#preview.canvas.hidden = false;
+      if (typeof content === "string") this.#showStatus();
+      else
+        this.#showStatus(this.#words("clip_facts", ...secondsAndFrames(content.delays), content.width, content.height));
+      return content;
     } catch (reason) {
       this.#buttons.disabled = this.#preview.canvas.hidden = true;
       this.#fail(reason);
+      return undefined;
     }
   }
 
-  /** Plays the clip, or shows its last frame while the preview is paused. */
-  #previewClip() {
-    const { clip } = this.#subject;
-    const [width, height, delays] = clip.plan(this.#choices.options());
-    if (this.#isPaused) this.#preview.show(clip.frame(delays.length - 1));
-    else this.#preview.play(clip, delays);
-
-    this.#secondsAndFrames = secondsAndFrames(delays);
-    this.#showStatus(this.#words("clip_facts", ...this.#secondsAndFrames, width, height));
+  /** Shows the strip, plays the clip, or shows the clip's last frame while the preview is paused. */
+  async #showPreview() {
+    const pending = this.#content;
+    const content = await pending;
+    if (!content || pending !== this.#content || this.#isClosed || this.#inputs.disabled) return;
+    if (typeof content === "string") this.#preview.show(content);
+    else if (this.#isPaused) this.#preview.show(content.frame(content.delays.length - 1));
+    else this.#preview.play(content, content.delays);
   }
 
   /** @param {string} format */
   async #save(format) {
+    const content = await this.#content;
+    if (!content || this.#isClosed || this.#inputs.disabled) return;
     this.#saving = new AbortController();
     const { signal } = this.#saving;
-    const { clip } = this.#subject;
-    const options = this.#choices.options();
     const focused = /** @type {ShadowRoot} */ (this.#buttons.getRootNode()).activeElement;
     const progress = html("progress", { "aria-label": this.#words("saving") });
     const cancel = button("", this.#words("cancel"), () => this.#saving?.abort());
     this.#format = format;
     const { name } = this.#describeFile();
 
-    this.#preview.stop();
+    if (typeof content !== "string") this.#preview.stop();
     this.#showStatus(this.#words("saving"), progress, cancel);
     cancel.focus();
     this.#inputs.disabled = this.#buttons.disabled = this.#pauseButton.disabled = true;
 
-    // `#update` overwrites the status, so the outcome can only be shown after it.
-    let showOutcome;
     try {
       const job = { signal, onProgress: (/** @type {number} */ share) => (progress.value = share) };
-      const file = await (format === "gif" ? toGIF(clip, options, job) : toStrip(clip, { ...options, format }));
+      const file = await (typeof content === "string" ? stillFile(content, format) : drawGIF(content, job));
       signal.throwIfAborted();
       this.#savedName = name;
       download(file, file.type, name);
       const size = kilobytes(file.size);
-      const saved =
-        format === "gif"
-          ? this.#words("saved_clip", name, ...this.#secondsAndFrames, size)
-          : this.#words("saved", name, size);
-      showOutcome = () => this.#showStatus(saved);
+      this.#showStatus(
+        typeof content === "string"
+          ? this.#words("saved", name, size)
+          : this.#words("saved_clip", name, ...secondsAndFrames(content.delays), size),
+      );
     } catch (reason) {
-      showOutcome = () => (signal.aborted ? this.#showStatus(this.#words("cancelled")) : this.#fail(reason));
+      if (signal.aborted) this.#showStatus(this.#words("cancelled"));
+      else this.#fail(reason);
     }
 
-    // If the dialog was closed in the meantime, the clip has been freed and cannot be previewed.
-    if (!this.#buttons.closest("dialog")?.open) return;
-    this.#inputs.disabled = this.#pauseButton.disabled = false;
-    this.#update();
-    showOutcome();
+    if (this.#isClosed) return;
+    this.#inputs.disabled = this.#buttons.disabled = this.#pauseButton.disabled = false;
+    if (typeof content !== "string") this.#showPreview();
     if (focused instanceof HTMLElement) focused.focus();
   }
 

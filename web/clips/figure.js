@@ -12,6 +12,7 @@ import renderTexts from "texts:render";
 import { download } from "../element/sharing/download.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
+import { afterFrame } from "../element/pauses.js";
 import { ElementPreview } from "./element-preview.js";
 import { embedCode, scriptTag, sentenceTag } from "./embed-code.js";
 import { group, viewsOf } from "./form.js";
@@ -62,6 +63,13 @@ export class FigureContent {
   #file;
   /** The last file that was saved. Copying the Markdown for any other file reminds the author to save it. */
   #savedName = "";
+  /** The image's scenario, once it has been written. The form only changes its header. */
+  #script = "";
+  /**
+   * The drawing for the current choices, while it is under way. A long history's script takes seconds to play.
+   * @type {{ controller: AbortController, done: Promise<void> } | undefined}
+   */
+  #drawing;
 
   /**
    * @param {HTMLDialogElement} dialog
@@ -100,6 +108,8 @@ export class FigureContent {
   }
 
   close() {
+    this.#setDrawing(undefined);
+    this.#codeField.value = "";
     this.#imagePreview.stop();
     this.#elementPreview.clear();
     this.#subject.clip.free();
@@ -132,24 +142,74 @@ export class FigureContent {
 
   #update() {
     const { format, show, steps } = /** @type {Choices} */ (Object.fromEntries(new FormData(this.#form)));
-    const isImage = format === "image";
+    const description = this.#describe(show, steps);
+    this.#setDrawing(undefined);
     this.#showStatus();
     this.#file = undefined;
-    this.#updateControls(isImage, show);
-
-    this.#codeField.value = "";
-    this.#imagePreview.canvas.hidden = true;
+    this.#updateControls(format === "image", show);
     this.#elementPreview.clear();
+    this.#saveButton.disabled = this.#copyButton.disabled = false;
+
+    if (format === "image") {
+      const controller = new AbortController();
+      this.#setDrawing({ controller, done: this.#updateImage(description, controller.signal) });
+    } else {
+      this.#imagePreview.canvas.hidden = true;
+      this.#showHtml(description);
+    }
+  }
+
+  /**
+   * Cancels the drawing that is under way, if any.
+   * @param {{ controller: AbortController, done: Promise<void> } | undefined} drawing The one that replaces it.
+   */
+  #setDrawing(drawing) {
+    this.#drawing?.controller.abort();
+    this.#drawing = drawing;
+    this.#imagePreview.canvas.ariaBusy = this.#codeField.ariaBusy = drawing ? "true" : null;
+  }
+
+  /** @type {(description: Description, signal: AbortSignal) => Promise<void>} */
+  async #updateImage(description, signal) {
     try {
-      const description = this.#describe(show, steps);
-      if (isImage) this.#showImage(description);
-      else this.#showHtml(description);
+      await this.#showImage(description, { signal, onProgress: this.#progressViewFor(description) });
     } catch (reason) {
+      if (signal.aborted) return;
+      this.#imagePreview.canvas.hidden = true;
       this.#showStatus(/** @type {Error} */ (reason).message);
     }
+    this.#setDrawing(undefined);
+    this.#saveButton.disabled = this.#copyButton.disabled = !this.#file;
+    if (!this.#file) this.#codeField.value = "";
+  }
 
-    const hasFailed = !this.#codeField.value;
-    this.#saveButton.disabled = this.#copyButton.disabled = hasFailed;
+  /**
+   * Returns the function that shows how far a long script has got. In the meantime, the preview is drawn from the
+   * playground's own history.
+   * @param {Description} description
+   */
+  #progressViewFor({ show, hasAllSteps }) {
+    const label = html("span");
+    const cancel = button("", this.#words("cancel"), () => {
+      this.#setDrawing(undefined);
+      this.#showStatus(this.#words("cancelled"));
+      // Either button starts the drawing again.
+      this.#saveButton.disabled = this.#copyButton.disabled = false;
+      this.#form.querySelector("input")?.focus();
+    });
+    return (/** @type {string} */ progress) => {
+      label.textContent = progress;
+      if (label.isConnected) return;
+      const hadFocus = this.#saveButton.matches(":focus") || this.#copyButton.matches(":focus");
+      this.#showStatus(label, cancel);
+      if (hadFocus) cancel.focus();
+      this.#saveButton.disabled = this.#copyButton.disabled = true;
+      this.#codeField.value = "";
+      this.#imagePreview.canvas.hidden = hasAllSteps;
+      if (hasAllSteps) return;
+      const options = /** @type {import("../element/web.js").ClipOptions} */ ({ show });
+      this.#imagePreview.show(this.#subject.clip.sketch(this.#embedding.step - 1, options));
+    };
   }
 
   /**
@@ -187,25 +247,30 @@ export class FigureContent {
    * Draws the image and shows its Markdown. The author's choices are written into the image's scenario, so that
    * `raft-playground render` draws the same image from that scenario.
    * @param {Description} description
+   * @param {import("../element/web.js").Watcher} watcher
    */
-  #showImage({ show, overridesShow, hasAllSteps, atUs }) {
+  async #showImage({ show, overridesShow, hasAllSteps, atUs }, watcher) {
     const { lang, image } = this.#subject;
     if (!image) return;
     // `web` is the WebAssembly module. Its `withHeading` sets a header line of a scenario, such as `show: logs`.
     const { web } = image;
     const { step } = this.#embedding;
-    let script = image.script(atUs);
-    const asWritten = script;
+    const rest = () => afterFrame().then(() => watcher.signal.throwIfAborted());
+    await rest();
+    this.#script ||= await image.script(atUs, watcher);
+    let script = this.#script;
     if (overridesShow) script = web.withHeading(script, "show", show);
     script = web.withHeading(script, "image", hasAllSteps ? "strip" : `step ${step}`);
     // A line that was written for another picture would put a warning in every reader's console.
     script = web.withoutIdleLines(script);
+    await rest();
 
     const options = { theme: "auto", lang: lang.replace("zh-CN", "zh") };
     const renderWords = wordsOf(lang, renderTexts);
     const scriptImage = new ScriptImage(web, script, options, renderWords);
     try {
-      const { failure } = scriptImage.play(image.audience);
+      const failure = await scriptImage.playInSlices(image.audience, watcher);
+      await rest();
       const { svg, alternative } = scriptImage.draw();
       // A generated script has no captions, so only its strip, which lists the events, describes itself.
       const isStrip = hasAllSteps && show !== "sequence";
@@ -214,8 +279,15 @@ export class FigureContent {
       const name = fileName(fragment, svg, "raft.svg", "figure");
       // Like `render` and the editor, the dialog saves no image of a script that fails.
       if (failure) {
-        this.#showStatus(failureOf(new ScriptImage(web, asWritten, options, renderWords), image.audience) ?? failure);
+        const asWritten = new ScriptImage(web, this.#script, options, renderWords);
+        // Without the dialog's header lines, the failure names the line that the editor shows.
+        const ownFailure = await asWritten.playInSlices(image.audience, watcher).finally(() => asWritten.free());
+        this.#showStatus(ownFailure ?? failure);
       } else {
+        const hadFocus = this.#status.matches(":focus-within");
+        this.#showStatus();
+        this.#saveButton.disabled = false;
+        if (hadFocus) this.#saveButton.focus({ preventScroll: true });
         this.#file = { name, svg };
         this.#codeField.value = markdown(altText, name, "");
       }
@@ -250,7 +322,14 @@ export class FigureContent {
     this.#elementPreview.show({ ...content, theme: clip.defaults().theme }, caption || this.#words("preview"));
   }
 
-  #save() {
+  /** Waits until the current choices have been drawn, or until the author has given up. */
+  async #finishDrawing() {
+    if (!this.#drawing) this.#update();
+    while (this.#drawing) await this.#drawing.done;
+  }
+
+  async #save() {
+    if (!this.#file) await this.#finishDrawing();
     if (!this.#file) return;
     const { name, svg } = this.#file;
     this.#savedName = name;
@@ -258,8 +337,10 @@ export class FigureContent {
     this.#showStatus(this.#words("saved", name, kilobytes(new Blob([svg]).size)));
   }
 
-  /** Nothing may be awaited before `writeText`, because Safari only allows copying during the click. */
+  /** If the code is ready, nothing is awaited before `writeText`, because Safari only allows copying during the click. */
   async #copy() {
+    if (this.#drawing || !this.#codeField.value) await this.#finishDrawing();
+    if (!this.#codeField.value) return;
     const name = this.#file?.name;
     try {
       await navigator.clipboard.writeText(this.#codeField.value);
@@ -275,20 +356,8 @@ export class FigureContent {
     }
   }
 
-  /** @param {string[]} sentences With none, the status is cleared. */
+  /** @param {(string | Node)[]} sentences With none, the status is cleared. */
   #showStatus(...sentences) {
     this.#status.replaceChildren(...sentences);
-  }
-}
-
-/**
- * Plays a script without the dialog's header lines, so that its failure names the line that the editor shows.
- * @type {(scriptImage: ScriptImage, audience: "author" | "reader") => string | undefined}
- */
-function failureOf(scriptImage, audience) {
-  try {
-    return scriptImage.play(audience).failure;
-  } finally {
-    scriptImage.free();
   }
 }

@@ -1,24 +1,34 @@
-// Creates the files for the element's `toGIF` and `toStrip` methods, which the dialog uses too.
+// Creates the files for the element's `toGIF` and `toStrip` methods, and for the dialog.
 
+import { nextTask } from "../element/pauses.js";
 import { imageOf, pngOf } from "../element/sharing/raster.js";
 import { encode } from "./gif.js";
 import { checked } from "./options.js";
 
 /** @typedef {import("../element/web.js").Clip} Clip */
 
+/** @typedef {Pick<import("./reel.js").Reel, "width" | "height" | "delays" | "frame">} Frames */
+
 /**
  * @param {Clip} clip
  * @param {unknown} options
- * @param {import("./gif.js").Job} [job]
  */
-export function toGIF(clip, options, job) {
+export function toGIF(clip, options) {
   const valid = checked("toGIF", options);
-  const [width, height, delays] = inRange(() => clip.plan(valid));
-  return drawGIF({ width, height, delays, frame: (nth) => clip.frame(nth) }, job);
+  return drawGIF(inRange(() => planFrames(clip, valid)));
 }
 
 /**
- * @param {Pick<import("./reel.js").Reel, "width" | "height" | "delays" | "frame">} reel
+ * The frames are drawn on demand, until the clip is planned again.
+ * @type {(clip: Clip, options: import("../element/web.js").ClipOptions) => Frames}
+ */
+export function planFrames(clip, options) {
+  const [width, height, delays] = clip.plan(options);
+  return { width, height, delays, frame: (nth) => clip.frame(nth) };
+}
+
+/**
+ * @param {Frames} reel
  * @param {import("./gif.js").Job} [job]
  */
 export async function drawGIF(reel, job) {
@@ -30,18 +40,12 @@ export async function drawGIF(reel, job) {
     await nextTask();
     job?.signal?.throwIfAborted();
     context.drawImage(await imageOf(reel.frame(frame)), 0, 0, width, height);
-    return new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
+    const pixels = new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
+    await nextTask();
+    return pixels;
   };
   return new Blob([await encode(reel, pixelsOf, job)], { type: "image/gif" });
 }
-
-/** Yields to the event loop. It uses a message, because a timer would be delayed in a hidden tab. */
-const nextTask = () =>
-  new Promise((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => resolve(port1.close());
-    port2.postMessage(null);
-  });
 
 /**
  * @param {Clip} clip
@@ -50,8 +54,12 @@ const nextTask = () =>
 export async function toStrip(clip, options) {
   const valid = checked("toStrip", options);
   const svg = inRange(() => clip.strip(valid));
-  return valid.format === "png" ? pngOf(svg) : new Blob([svg], { type: "image/svg+xml" });
+  return stillFile(svg, valid.format);
 }
+
+/** @type {(svg: string, format?: string) => Promise<Blob>} */
+export const stillFile = async (svg, format) =>
+  format === "png" ? pngOf(svg) : new Blob([svg], { type: "image/svg+xml" });
 
 /**
  * Rethrows the program's errors as range errors. It throws plain errors, all of which are about invalid values.

@@ -57,6 +57,17 @@ export class ScriptImage {
   }
 
   /**
+   * Like `play`, but the page stays responsive. Returns the first failure. Throws if the watcher cancels.
+   * @param {"author" | "reader"} audience
+   * @param {import("../element/web.js").Watcher} watcher
+   */
+  async playInSlices(audience, watcher) {
+    const failure = await this.#figure.playInSlices(this.#script, audience === "author", watcher);
+    watcher.signal.throwIfAborted();
+    return failure;
+  }
+
+  /**
    * Takes the script from the editor's playground, and plays it only if that has not just done so.
    * @param {import("../element/web.js").Playground} playground
    */

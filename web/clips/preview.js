@@ -3,6 +3,7 @@
 
 import { imageOf } from "../element/sharing/raster.js";
 import { html } from "../element/dom.js";
+import { afterFrame } from "../element/pauses.js";
 
 /** @typedef {{ frame(nth: number): string }} Frames */
 
@@ -26,7 +27,7 @@ export class Preview {
 
   /** @param {string} svg */
   show(svg) {
-    this.#draw(svg, this.#replaceJob()).catch(this.#onError);
+    return this.#draw(svg, this.#replaceJob(), afterFrame).catch(this.#onError);
   }
 
   /**
@@ -46,6 +47,7 @@ export class Preview {
 
   /** @type {(clip: Frames, delays: number[], signal: AbortSignal) => Promise<void>} */
   async #loop(clip, delays, signal) {
+    await afterFrame();
     let frame = 0;
     let dueAt = performance.now();
     while (!signal.aborted) {
@@ -62,9 +64,15 @@ export class Preview {
     }
   }
 
-  /** @type {(svg: string, signal: AbortSignal) => Promise<void>} */
-  async #draw(svg, signal) {
+  /**
+   * @param {string} svg
+   * @param {AbortSignal} signal
+   * @param {() => Promise<unknown>} [rest] Awaited before the browser parses the image, and before it paints it.
+   */
+  async #draw(svg, signal, rest) {
+    await rest?.();
     const image = await imageOf(svg);
+    await rest?.();
     if (signal.aborted) return;
     const scale = Math.min(devicePixelRatio, PIXEL_RATIO_MAX);
     const { width, height } = Object.assign(this.canvas, { width: image.width * scale, height: image.height * scale });

@@ -14,6 +14,7 @@ import { parseLink } from "./opening/link-parser.js";
 import { currentLink } from "./sharing/links.js";
 import { ask } from "./api/phrases.js";
 import { upgradeProperties } from "./api/properties.js";
+import { SUMMARY } from "./api/summary.js";
 import { warnAboutTypos } from "./api/spelling.js";
 
 const KEY_LENGTH_MAX = 64;
@@ -87,7 +88,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /** @param {number} server */
   crash(server) {
     this.#lifecycle.opener.afterLoading(() => {
-      checkServer("crash(server)", server, this.snapshot());
+      checkServer("crash(server)", server, this[SUMMARY]());
       this.#lifecycle.runOrQueue((playground) => playground.crash(server));
     });
   }
@@ -95,7 +96,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /** @param {number} server */
   restart(server) {
     this.#lifecycle.opener.afterLoading(() => {
-      checkServer("restart(server)", server, this.snapshot());
+      checkServer("restart(server)", server, this[SUMMARY]());
       this.#lifecycle.runOrQueue((playground) => playground.restart(server));
     });
   }
@@ -106,7 +107,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string} value
    */
   write(key, value) {
-    const { leader } = this.snapshot();
+    const { leader } = this[SUMMARY]();
     checkText("key", key, 1, KEY_LENGTH_MAX);
     checkText("value", value, 0, VALUE_LENGTH_MAX);
     this.#lifecycle.runOrQueue((playground) => playground.write(key, value));
@@ -119,7 +120,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   partition(groups) {
     this.#lifecycle.opener.afterLoading(() => {
-      const snapshot = this.snapshot();
+      const snapshot = this[SUMMARY]();
       checkGroups(groups, snapshot);
       // The index of each server's group, or -1 for an isolated server.
       const groupOfServer = snapshot.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
@@ -169,6 +170,10 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /** The cluster's current state as a plain object. It is unrelated to Raft's log snapshots. */
   snapshot() {
     return this.#lifecycle.detachedState?.snapshot ?? this.#lifecycle.requirePlayground().snapshot();
+  }
+
+  [SUMMARY]() {
+    return this.#lifecycle.detachedState?.snapshot ?? this.#lifecycle.requirePlayground().summary();
   }
 
   /** Encodes the history and the current moment as a string, the `code` that `setState` takes. */

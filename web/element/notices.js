@@ -9,6 +9,8 @@ import { requestPersistentStorage } from "./full-page/persistence.js";
 import { LoadError, loadScript } from "./loading/loader.js";
 import { loadTexts } from "./loading/program.js";
 import { share } from "./sharing/share.js";
+import { nextTask } from "./pauses.js";
+import { download } from "./sharing/download.js";
 import { editorOf, openClass, openEditor } from "./full-page/teaching.js";
 
 /** @typedef {import("./lifecycle.js").Lifecycle} Lifecycle */
@@ -57,6 +59,9 @@ export function onNotice(instance, [event, detail]) {
     // The reader's actions.
     case "share":
       instance.whenReady(() => share(instance, ...detail));
+      break;
+    case "trace-file":
+      download(detail, "application/jsonl", "raft-playground.jsonl");
       break;
     case "leaving":
       addEntry(instance, detail);
@@ -138,6 +143,7 @@ function onChoice(instance, choice) {
 async function loadLanguage(instance, lang) {
   try {
     await loadTexts(lang);
+    await nextTask();
     instance.playground?.textsArrived(true);
   } catch (reason) {
     offerReload(instance, reason);
@@ -152,6 +158,7 @@ async function loadLanguage(instance, lang) {
 async function loadExamples(instance, lang) {
   try {
     const file = await loadScript(`examples.${lang}.js`);
+    await nextTask();
     instance.playground?.examplesArrived(lang, file.default);
   } catch (reason) {
     offerReload(instance, reason);

@@ -58,6 +58,8 @@ export class Figure {
   constructor(attributes: Attributes);
   /** Returns the scenario's first failure, if any. For its author, a flaw is a failure too. */
   play(scenario: string, isForAuthor: boolean): string | undefined;
+  /** Like `play`, but the page stays responsive. The figure must not be used until the promise has settled. */
+  playInSlices(scenario: string, isForAuthor: boolean, watcher: Watcher): Promise<string | undefined>;
   outline(): Outline;
   chooseExample(library: Uint8Array, id: string): void;
   /** Opens the scenario or the example at a step, if there is one. */
@@ -70,6 +72,13 @@ export class Figure {
   narrowHeight(): number;
   sheet(): Element | undefined;
   free(): void;
+}
+
+/** Follows long work. If the signal aborts it, the work's result is undefined. */
+export interface Watcher {
+  signal: AbortSignal;
+  /** Not called for work that is over before anyone would notice it. */
+  onProgress(text: string): void;
 }
 
 export interface Outline {
@@ -119,6 +128,8 @@ export class Playground {
   /** Throws if the text cannot be parsed or executed. */
   phrase(kind: PhraseKind, text: string): boolean;
   snapshot(): Snapshot;
+  /** Like `snapshot`, but with empty logs. */
+  summary(): Snapshot;
   getState(): string;
   setState(code: string): boolean;
   /** Returns whether the value is valid. */
@@ -175,8 +186,10 @@ export class Playground {
   restoreVisit(visit?: string): void;
   /** A copy of the history for making clips. The caller frees it. */
   clip(): Clip;
+  /** Like `clip`, but quicker, because its default range is only the current moment. */
+  clipOfMoment(): Clip;
   /** A scenario that reproduces the cluster up to a time, or else up to the cursor. */
-  script(untilUs?: number): string;
+  script(untilUs: number | undefined, watcher: Watcher): Promise<string | undefined>;
   /** Serializes what the page shows, for `returnTo`. */
   visit(): string;
   returnTo(visit: string): void;
@@ -261,6 +274,8 @@ export type Notice =
   | ["warning", string]
   // The user wants to edit an example, or else this script, which reproduces the cluster.
   | ["edit", [example: string, script: string]]
+  // The user has asked to save the history as this trace.
+  | ["trace-file", Blob]
   // The user wants to draw a new figure.
   | ["new-figure", null]
   | ["played", DraftOutcome]
@@ -368,6 +383,8 @@ export interface Clip {
   frame(nth: number): string;
   /** The sentence that stands for a figure, and its time. */
   opening(stop: number): [sentence: string, atUs: number];
+  /** The image of a figure at the stop with this index, drawn without playing its script. */
+  sketch(stop: number, options: ClipOptions): string;
   /** Throws if the range is too long. */
   strip(options: ClipOptions): string;
   describe(options: ClipOptions): [alternative: string, fragment: string];

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use playground_session::layout::mark_at;
 use playground_session::model::branches::Branches;
 use playground_session::model::{Mark, MarkKind, Selection, TimePanel};
-use playground_session::session::{Action, Command, NodeId, Session};
+use playground_session::session::{Action, Command, NodeId, Player, Session};
 use playground_text::Lang;
 
 use crate::controls::Controls;
@@ -234,4 +234,16 @@ fn pointing_near_a_mark_hits_it() {
     assert_eq!(hit_us(2, 1_350), Some(1_400));
     assert_eq!(hit_us(1, 2_000), None, "too far from any mark");
     assert_eq!(hit_us(3, 1_000), None, "S3 has no marks");
+}
+
+#[test]
+fn the_sequence_diagram_of_a_quiet_history_reaches_back_only_some_minutes() {
+    let mut session = Session::new(7);
+    for minute in 1..=5 {
+        session.seek_to_us(minute * 60_000_000);
+        if minute == 1 {
+            assert!(!session.sequence(None).has_earlier, "it begins with the election");
+        }
+    }
+    assert!(session.sequence(None).has_earlier);
 }

@@ -102,6 +102,9 @@ crate::texts! {
     results(count) = "{count} {count|result|results}", "{count} 个结果";
     one_side = "Or pick the servers on one side", "或者选出同一侧的节点";
     split_off = "Split them off", "与其余节点断开";
+    simulating(now, until) = "Simulating the history: {now} of {until} s", "正在模拟历史：{now} 秒 / 共 {until} 秒";
+    writing_trace(now, until) = "Writing the trace: {now} of {until} s", "正在生成事件记录：{now} 秒 / 共 {until} 秒";
+    writing_script(now, until) = "Writing the script: {now} of {until} s", "正在生成脚本：{now} 秒 / 共 {until} 秒";
     replaying(now, until) = "Replaying the link: {now} of {until} s", "正在重放链接中的历史：{now} 秒 / 共 {until} 秒";
     more = "More", "更多";
     new_cluster = "New cluster", "新建集群";

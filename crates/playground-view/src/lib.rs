@@ -78,7 +78,8 @@ pub use library::library;
 pub use lights::lights;
 pub use looks::presentation;
 pub use raft_scenario::{
-    Audience, ImageKind, ImageSetting, completions, parse_names, script_of, with_heading, without_solution,
+    Audience, ImageKind, ImageSetting, ScriptWriter, completions, parse_names, script_of, with_heading,
+    without_solution,
 };
 pub use script::{PlayedExample, ScenarioRun, warnings};
 pub use session_view::SessionView;

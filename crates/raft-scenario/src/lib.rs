@@ -170,7 +170,7 @@ pub use phrase::{Phrase, PhraseError};
 pub use play::{Play, PlayProgress, Playing};
 pub use presentation::{ImageKind, ImageSetting, PageSetting, Presentation, parse_names};
 pub use puzzle::Puzzle;
-pub use script_of::{is_quotable, script_of};
+pub use script_of::{ScriptWriter, is_quotable, script_of};
 #[cfg(not(target_family = "wasm"))]
 pub use search::{Findings, Solution};
 pub use server_selector::{ServerSelector, Status};

@@ -24,6 +24,8 @@ use quoting::is_line_break;
 pub use quoting::is_quotable;
 use wordings::wordings;
 
+/// A piece takes about a millisecond.
+const STEPS_PER_PIECE: u64 = 1_000;
 /// The seed of a scenario without a `seed:` line.
 const DEFAULT_SEED: u64 = 1;
 
@@ -33,29 +35,9 @@ const DEFAULT_SEED: u64 = 1;
 ///
 /// If the recording's configuration does not pass [`Config::check`].
 pub fn script_of(recording: &Recording, end: Moment, title: &str) -> String {
-    let mut writer = ScriptWriter {
-        recording,
-        player: Replayer::new(recording),
-        text: header(recording, title),
-        trigger: String::new(),
-        actions: Vec::new(),
-        written_until: None,
-        steps_at_current_time: 0,
-    };
-
-    // Replay up to `end`, or up to the latest time that a script can name.
-    let last = end.at.min(Instant(TIME_US_MAX));
-    while writer.player.world.steps() < end.step && writer.player.next_step_at(recording).is_some_and(|at| at <= last) {
-        match writer.player.next_command(recording) {
-            Some((moment, _)) => writer.write_commands(moment.at, end.step),
-            None => writer.replay_step(),
-        }
-    }
-    let mut text = writer.finish(last);
-    if last < end.at {
-        text += "# The history goes on, but a script cannot name a later time.\n";
-    }
-    text
+    let mut writer = ScriptWriter::new(recording, end, title);
+    while writer.advance() {}
+    writer.finish()
 }
 
 /// The title and the settings, followed by a blank line.
@@ -82,8 +64,10 @@ fn header(recording: &Recording, title: &str) -> String {
     text + "\n"
 }
 
-struct ScriptWriter<'a> {
+/// Does the work of [`script_of`] in pieces, because replaying a long history takes a while.
+pub struct ScriptWriter<'a> {
     recording: &'a Recording,
+    end: Moment,
     player: Replayer,
     /// The header and the finished blocks.
     text: String,
@@ -97,7 +81,49 @@ struct ScriptWriter<'a> {
     steps_at_current_time: u64,
 }
 
-impl ScriptWriter<'_> {
+impl<'a> ScriptWriter<'a> {
+    /// # Panics
+    ///
+    /// If the recording's configuration does not pass [`Config::check`].
+    pub fn new(recording: &'a Recording, end: Moment, title: &str) -> ScriptWriter<'a> {
+        ScriptWriter {
+            recording,
+            end,
+            player: Replayer::new(recording),
+            text: header(recording, title),
+            trigger: String::new(),
+            actions: Vec::new(),
+            written_until: None,
+            steps_at_current_time: 0,
+        }
+    }
+
+    /// Replays the next piece, which ends with an instruction at the latest. Returns whether there is more to do.
+    pub fn advance(&mut self) -> bool {
+        for _ in 0..STEPS_PER_PIECE {
+            let next_step_at = self.player.next_step_at(self.recording);
+            if self.player.world.steps() >= self.end.step || next_step_at.is_none_or(|at| at > self.last_time()) {
+                return false;
+            }
+            if let Some((moment, _)) = self.player.next_command(self.recording) {
+                self.write_commands(moment.at, self.end.step);
+                break;
+            }
+            self.replay_step();
+        }
+        true
+    }
+
+    /// How far the history has been replayed.
+    pub fn now(&self) -> Instant {
+        self.player.world.now()
+    }
+
+    /// The time of the end, or else the latest time that a script can name.
+    fn last_time(&self) -> Instant {
+        self.end.at.min(Instant(TIME_US_MAX))
+    }
+
     /// Replays a step that is not a command, and so needs no line in the script.
     fn replay_step(&mut self) {
         let before = self.player.world.now();
@@ -195,7 +221,8 @@ impl ScriptWriter<'_> {
     }
 
     /// Adds the last block. It expects the violations, so that the script has no failures.
-    fn finish(mut self, end: Instant) -> String {
+    pub fn finish(mut self) -> String {
+        let end = self.last_time();
         let world = &self.player.world;
         // The clock can only move on to `end` if no step is due by then. Such a step is not part of the history.
         let can_idle = world.next_step_at().is_none_or(|next| next > end);
@@ -207,6 +234,9 @@ impl ScriptWriter<'_> {
             }
         }
         self.end_block();
+        if end < self.end.at {
+            self.text += "# The history goes on, but a script cannot name a later time.\n";
+        }
         self.text
     }
 }

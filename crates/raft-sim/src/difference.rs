@@ -1,8 +1,8 @@
 //! Compares two branches of a history: finds the first event in which they differ, and how their servers and clients
 //! differ at a given time.
 //!
-//! Both branches are replayed from a checkpoint that they share, at first in lockstep to compare their events, and then
-//! each on its own up to the given time. Throughout, an array of two holds one value for each history.
+//! To compare their events, both branches are replayed in lockstep from a checkpoint that they share. To compare their
+//! clusters, each is replayed from a later checkpoint of its own. An array of two holds one value for each history.
 
 use std::sync::Arc;
 
@@ -86,16 +86,21 @@ pub enum ServerStatus {
 }
 
 impl Difference {
-    /// Replays two recordings from a common checkpoint up to a time.
-    pub(crate) fn between(recordings: [&Recording; 2], start: &Replayer, at: Instant) -> Difference {
-        let mut one = Replay::new(recordings[0], start);
-        let mut other = Replay::new(recordings[1], start);
+    /// Compares two recordings up to a time. `shared` is a checkpoint of both, and `latest` has one of each.
+    pub(crate) fn between(
+        recordings: [&Recording; 2],
+        shared: &Replayer,
+        latest: [&Replayer; 2],
+        at: Instant,
+    ) -> Difference {
+        let [mut one, mut other] = recordings.map(|recording| Replay::new(recording, shared));
         let first = first_differing_events(&mut one, &mut other, at);
 
-        // Replay the rest of each history, and compare the resulting clusters.
-        one.player.advance_to(at, recordings[0], &mut ());
-        other.player.advance_to(at, recordings[1], &mut ());
-        let worlds = [&one.player.world, &other.player.world];
+        let mut players = latest.map(Replayer::clone);
+        for (player, recording) in players.iter_mut().zip(recordings) {
+            player.advance_to(at, recording, &mut ());
+        }
+        let worlds = players.each_ref().map(|player| &player.world);
         Difference {
             first,
             at,

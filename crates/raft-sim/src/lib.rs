@@ -74,6 +74,7 @@ pub use properties::Properties;
 pub use property::{Property, PropertyKind};
 pub use recording::Recording;
 pub use replayer::Replayer;
+pub use saved_trace::TraceWriter;
 pub use server::{Crash, Server, Victory};
 pub use timeline::{Branch, Cursor, Milestone, MilestoneKind, Timeline};
 pub use violation::{Fact, Violation};

@@ -20,21 +20,51 @@ impl Recording {
     /// Writes the history up to a moment as a trace. After each step, `write` receives the world and that step's lines,
     /// which may be empty.
     pub fn write_trace(&self, end: Moment, mut write: impl FnMut(&World, &str)) {
-        let mut events = Vec::new();
-        let mut player = Replayer::with_observer(self, &mut events);
-        let mut traced = Vec::new();
-        loop {
-            let lines = trace_step(&player.world, &events, &mut traced);
-            write(&player.world, &lines);
-            events.clear();
-            if player.world.steps() >= end.step {
-                return;
-            }
-            let has_stepped = player.step(self, &mut events);
-            if !has_stepped {
-                return;
-            }
+        let mut writer = TraceWriter::new(self, end);
+        while let Some(lines) = writer.next_step() {
+            write(writer.world(), &lines);
         }
+    }
+}
+
+/// Writes a trace step by step, for a caller that cannot wait for [`Recording::write_trace`].
+pub struct TraceWriter<'a> {
+    recording: &'a Recording,
+    end: Moment,
+    player: Replayer,
+    /// The events with which the cluster has started, until they have been written.
+    initial_events: Option<Vec<Event>>,
+    traced: Vec<TracedState>,
+}
+
+impl<'a> TraceWriter<'a> {
+    /// Begins the trace of the history up to a moment.
+    #[must_use]
+    pub fn new(recording: &'a Recording, end: Moment) -> TraceWriter<'a> {
+        let mut events = Vec::new();
+        TraceWriter {
+            player: Replayer::with_observer(recording, &mut events),
+            initial_events: Some(events),
+            traced: Vec::new(),
+            recording,
+            end,
+        }
+    }
+
+    /// The lines of the next step, which may be empty. Returns `None` at the end.
+    pub fn next_step(&mut self) -> Option<String> {
+        let events = self.initial_events.take().or_else(|| {
+            let mut events = Vec::new();
+            let has_stepped = self.world().steps() < self.end.step && self.player.step(self.recording, &mut events);
+            has_stepped.then_some(events)
+        })?;
+        Some(trace_step(&self.player.world, &events, &mut self.traced))
+    }
+
+    /// The cluster after the steps that have been written.
+    #[must_use]
+    pub fn world(&self) -> &World {
+        &self.player.world
     }
 }
 

@@ -49,8 +49,8 @@ pub struct Timeline {
     player: Replayer,
     /// The latest moment that has been reached.
     end: Moment,
-    /// The checkpoints, oldest first. The first one is the start of the cluster.
-    checkpoints: Vec<Replayer>,
+    /// The checkpoints, oldest first. The first one is the start of the cluster. Copies and branches share them.
+    checkpoints: Vec<Arc<Replayer>>,
     journal: Journal,
     /// The abandoned branches, in the order in which they were left.
     branches: Vec<Branch>,
@@ -72,7 +72,7 @@ impl Timeline {
         let player = Replayer::new(&recording);
         Timeline {
             end: player.world.moment(),
-            checkpoints: vec![player.clone()],
+            checkpoints: vec![Arc::new(player.clone())],
             journal: Journal::starting_after(player.world.events()),
             branches: Vec::new(),
             branch_number: 1,
@@ -99,10 +99,18 @@ impl Timeline {
     pub fn fork(&self) -> Timeline {
         let steps = self.world().steps();
         let is_recent = |world: &World| world.steps() <= steps && steps < world.steps() + 2 * STEPS_PER_CHECKPOINT;
-        let kept = self
-            .checkpoints
-            .iter()
-            .filter(|checkpoint| checkpoint.world.steps() == 0 || is_recent(&checkpoint.world));
+        self.copy_with(|world| world.steps() == 0 || is_recent(world))
+    }
+
+    /// A copy of the current branch alone, in which seeking is as fast as in the original.
+    #[must_use]
+    pub fn without_branches(&self) -> Timeline {
+        self.copy_with(|_| true)
+    }
+
+    fn copy_with(&self, keeps_checkpoint: impl Fn(&World) -> bool) -> Timeline {
+        let checkpoints = self.checkpoints.iter();
+        let kept = checkpoints.filter(|checkpoint| keeps_checkpoint(&checkpoint.world));
         Timeline {
             recording: Arc::clone(&self.recording),
             player: self.player.clone(),
@@ -224,8 +232,17 @@ impl Timeline {
     /// replay the history and restore them.
     pub fn free_checkpoints(&mut self) {
         self.checkpoints.truncate(1);
-        self.player = self.checkpoints[0].clone();
+        self.player = Replayer::clone(&self.checkpoints[0]);
         self.journal.events = Vec::new();
+        self.free_branches(0);
+    }
+
+    /// Moves the cursor toward a moment, but simulates only a limited number of steps. Returns whether it has arrived.
+    pub fn seek_in_pieces(&mut self, moment: Moment) -> bool {
+        let last = self.checkpoints.last().expect("the first checkpoint is never removed");
+        let step = moment.step.min(last.world.steps() + STEPS_PER_CHECKPOINT);
+        self.seek(Moment { step, ..moment });
+        step == moment.step || self.world().steps() < step
     }
 
     /// Executes the next step. Returns whether there was one.
@@ -283,7 +300,7 @@ impl Timeline {
     fn maybe_checkpoint(&mut self) {
         let last = self.checkpoints.last().expect("the first checkpoint is never removed");
         if self.player.world.steps() >= last.world.steps() + STEPS_PER_CHECKPOINT {
-            self.checkpoints.push(self.player.clone());
+            self.checkpoints.push(Arc::new(self.player.clone()));
         }
     }
 
@@ -327,6 +344,14 @@ impl Timeline {
         } else {
             &self.checkpoints[last.saturating_sub(1)]
         }
+    }
+
+    /// The last checkpoint that is early enough, or else the first.
+    fn last_checkpoint(&self, is_early_enough: impl Fn(Moment) -> bool) -> &Replayer {
+        let count = self
+            .checkpoints
+            .partition_point(|checkpoint| is_early_enough(checkpoint.world.moment()));
+        &self.checkpoints[count.saturating_sub(1)]
     }
 
     fn extend_end(&mut self) {
@@ -373,10 +398,15 @@ impl Timeline {
 
     /// Makes the cursor the end of the history, dropping the commands, checkpoints and journal entries after it.
     pub fn forget_future(&mut self) {
-        let moment = self.player.world.moment();
         Arc::make_mut(&mut self.recording)
             .commands
             .truncate(self.player.commands_done);
+        self.end_at_cursor();
+    }
+
+    /// Like [`Timeline::forget_future`], but the commands after the cursor are still to come.
+    fn end_at_cursor(&mut self) {
+        let moment = self.player.world.moment();
         self.checkpoints
             .retain(|checkpoint| checkpoint.world.steps() <= moment.step);
         self.journal.forget_after(moment.step, self.player.world.events());

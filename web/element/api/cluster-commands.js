@@ -1,5 +1,6 @@
 // The commands that change the cluster, such as `--crash=2` or `--isolate-leader`. `commands.js` parses and runs them.
 
+import { SUMMARY } from "./summary.js";
 import { RULES } from "./rules.js";
 
 /** @typedef {import("../element.js").RaftPlayground} Element */
@@ -58,12 +59,12 @@ function parseServers(element, list) {
  * @param {string} word A server's name, or its number with or without an `S`.
  */
 function parseServer(element, word) {
-  const named = element.snapshot().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
+  const named = element[SUMMARY]().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
   return named?.id ?? Number(word.replace(/^s/i, ""));
 }
 
 /** @param {Element} element */
-const allServers = (element) => element.snapshot().servers.map(({ id }) => id);
+const allServers = (element) => element[SUMMARY]().servers.map(({ id }) => id);
 
 /**
  * Throws if any rule is unknown, so that either all of them change or none does.
@@ -81,10 +82,10 @@ function parseRules(list) {
  * @param {Element} element
  */
 async function seekToLeader(element) {
-  const { nowUs } = element.snapshot();
+  const { nowUs } = element[SUMMARY]();
   for (let passedUs = 0; passedUs <= ELECTION_US_MAX; passedUs += LEADER_CHECK_US) {
     if (passedUs > 0) element.seek(nowUs + passedUs);
-    const { leader } = element.snapshot();
+    const { leader } = element[SUMMARY]();
     if (leader) return waitForEvents().then(() => leader);
   }
   element.seek(nowUs);

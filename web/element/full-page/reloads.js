@@ -4,6 +4,7 @@
 import { formerUrls } from "./choices.js";
 import { entryName, storedVisit, storeVisit } from "./history.js";
 import { stopProgram } from "../loading/program.js";
+import { afterFrame } from "../pauses.js";
 
 /** @typedef {import("../lifecycle.js").Lifecycle} Lifecycle */
 
@@ -79,22 +80,23 @@ export function keepSavingVisit(instance) {
     write(LEFT_AT_KEY, entryName() ?? location.href);
     write(LINK_KEY, opener.hasTrace ? null : `${location.href.split("#")[0]}#${playground.getState()}`);
   };
-  const saverAfter = (/** @type {number} */ delayMs) => {
+  const saverAfter = (/** @type {() => Promise<unknown>} */ wait) => {
     let isScheduled = false;
-    return () => {
+    return async () => {
       if (isScheduled) return;
       isScheduled = true;
-      setTimeout(() => {
-        isScheduled = false;
-        save();
-        write(OPEN_AT_KEY, location.href);
-      }, delayMs);
+      await wait();
+      isScheduled = false;
+      save();
+      write(OPEN_AT_KEY, location.href);
     };
   };
 
-  const saveAfterInput = saverAfter(0);
+  // The action's result is drawn first.
+  const saveAfterInput = saverAfter(afterFrame);
   for (const name of INPUT_EVENTS) addEventListener(name, saveAfterInput, { capture: true });
-  element.addEventListener("raft-change", saverAfter(PLAYBACK_MS));
+  const saveSoon = saverAfter(() => new Promise((due) => setTimeout(due, PLAYBACK_MS)));
+  element.addEventListener("raft-change", saveSoon);
   // A browser can discard a hidden tab without firing `pagehide`.
   document.addEventListener("visibilitychange", () => {
     if (document.hidden) save();

@@ -3,6 +3,7 @@
 // The editor is for writing scenarios, and the class list grades students' links. Each is a "tool": a script that fills
 // an empty element, its "box", which the WebAssembly program has rendered for it.
 
+import { afterFrame } from "../pauses.js";
 import { fragmentLink } from "../sharing/links.js";
 import { LoadError, loadScript } from "../loading/loader.js";
 import { loadProgram } from "../loading/program.js";
@@ -49,7 +50,10 @@ export async function openEditor(instance, { example, script, isNewFigure }) {
     const copyHomework = (/** @type {string} */ source) => copyLater(homeworkLink(source));
     const isInFolder = Boolean(box.closest(".in-folder"));
     const options = { playground, web, copyHomework, requestPersistentStorage, isInFolder, storageKey: OPEN_DRAFT };
+    // Loading CodeMirror, creating the editor and showing it each take most of a frame.
+    await afterFrame();
     if (!tools.has(box)) tools.set(box, new Editor(box, options));
+    await afterFrame();
     if (isNewFigure) tools.get(box).openNewFigure(instance.locale.lang);
     else tools.get(box).open(instance.locale.lang, text);
   });

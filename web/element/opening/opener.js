@@ -290,7 +290,7 @@ export class Opener {
     const isStill = (element.hasAttribute("src") || this.#instance.shadow.poster) && !element.hasAttribute("autoplay");
     const step = element.getAttribute("step");
     if (step) playground?.change("step", step);
-    else if (isStill && playground?.snapshot().playing) playground.change("step", "1");
+    else if (isStill && playground?.summary().playing) playground.change("step", "1");
 
     const at = element.getAttribute("at");
     const hasMoved = at && playground?.change("at", at);

@@ -4,6 +4,8 @@
 //
 // `opener.example` names the open example and its position, as in `split-vote&step=2`. It is empty if none is open.
 
+import { SUMMARY } from "../api/summary.js";
+import { afterFrame } from "../pauses.js";
 import { targetKind } from "../opening/link-parser.js";
 import { describeEmbedding, fragmentLink, subjectOf, traceLink, withoutSolutions } from "./links.js";
 import { loadScript } from "../loading/loader.js";
@@ -44,7 +46,11 @@ export async function openClipDialog(instance, kind, wasPlaying, keepsSolution) 
     const image = figure && (await imageOf(instance, figure));
     // Whether the page is served from the playground's own folder.
     const isInFolder = Boolean(dialogElement.closest(".in-folder"));
-    dialog.open({ kind, clip: playground.clip(), lang: instance.locale.lang, linkTo, isInFolder, figure, image });
+    await afterFrame();
+    if (instance.playground !== playground) return;
+    const clip = figure ? playground.clipOfMoment() : playground.clip();
+    await afterFrame();
+    dialog.open({ kind, clip, lang: instance.locale.lang, linkTo, isInFolder, figure, image });
     if (wasPlaying) dialogElement.addEventListener("close", () => element.play(), { once: true });
   });
 }
@@ -59,7 +65,7 @@ export async function embeddingOf({ element, opener }, keepsSolution) {
   const subject = subjectOf(element, opener.example, keepsSolution);
   const [id] = subject.example.split("&");
   const isPuzzle = id !== "" && targetKind(subject.example) === "puzzle";
-  const { example, nowUs } = element.snapshot();
+  const { example, nowUs } = element[SUMMARY]();
   // Only an example has steps. The time before its first caption belongs to step 1.
   const hasSteps = id !== "" && !isPuzzle;
   const step = hasSteps && example?.step ? example.step : 1;
@@ -89,13 +95,20 @@ export async function imageOf(instance, { attributes, hasTask, isPuzzle, linkWit
 
   const [id] = opener.example.split("&");
   const [program, exampleScript] = await Promise.all([loadProgram(), id ? sourceOf(id) : ""]);
-  const { names } = element.snapshot();
+  const { names } = element[SUMMARY]();
   /** @param {string} text */
   const withServerNames = (text) => (names.length > 0 ? program.withHeading(text, "names", names.join(", ")) : text);
 
-  /** @param {number} [untilUs] Where a generated script ends. The default is the current time. */
-  const script = (untilUs) => {
-    if (!exampleScript) return withServerNames(instance.requirePlayground().script(untilUs));
+  /**
+   * @param {number | undefined} untilUs Where a generated script ends. The default is the current time.
+   * @param {import("../web.js").Watcher} watcher
+   */
+  const script = async (untilUs, watcher) => {
+    if (!exampleScript) {
+      const written = await instance.requirePlayground().script(untilUs, watcher);
+      watcher.signal.throwIfAborted();
+      return withServerNames(written ?? "");
+    }
     // An example's script already has its own names, unless the attribute overrides them.
     return attributes.names ? withServerNames(exampleScript) : exampleScript;
   };

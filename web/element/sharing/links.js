@@ -12,6 +12,7 @@
 //
 // The "failure table" shows which outages a cluster survives. A link opens it with the flag `failure-table`.
 
+import { SUMMARY } from "../api/summary.js";
 import { figureNumber, folderFromMeta, queryOptions } from "../opening/address.js";
 import { originOf, targetKind } from "../opening/link-parser.js";
 import { folder } from "../loading/loader.js";
@@ -49,7 +50,7 @@ const hostPageAddress = () => location.href.split("#")[0];
  * @returns {Subject}
  */
 export function subjectOf(element, example, keepsSolution) {
-  const task = element.snapshot().task ?? "";
+  const task = element[SUMMARY]().task ?? "";
   if (keepsSolution) return { example, task };
 
   const target = example && withoutSolutions(element, `${targetKind(example)}=${example}`);
@@ -61,7 +62,7 @@ export function subjectOf(element, example, keepsSolution) {
  * @type {(element: Element, fragment: string) => string}
  */
 export const withoutSolutions = (element, fragment) =>
-  loadedProgram.withoutScriptedSolutions(fragment, element.snapshot().names.join(", "));
+  loadedProgram.withoutScriptedSolutions(fragment, element[SUMMARY]().names.join(", "));
 
 /**
  * The link to whatever an element shows: its trace, or else its cluster.
@@ -135,7 +136,7 @@ function serverNames(element, example) {
   const namesInUrl = element.hasAttribute("full-page") && queryOptions().get("names");
   const explicitNames = namesInUrl || element.getAttribute("names");
   if (explicitNames) return explicitNames;
-  return example ? "" : element.snapshot().names.join(", ");
+  return example ? "" : element[SUMMARY]().names.join(", ");
 }
 
 /**
@@ -171,7 +172,7 @@ function iframeHtml(element, subject, attributes) {
   const { example } = subject;
   const height = frameHeight(element, "failure-table" in attributes ? "failure-table" : targetKind(example));
   const names = namesOption("&", serverNames(element, example));
-  const options = `?${new URLSearchParams({ lang: element.snapshot().lang, ...attributes })}${names}`;
+  const options = `?${new URLSearchParams({ lang: element[SUMMARY]().lang, ...attributes })}${names}`;
   const page = isOneFile ? pageAddress() : new URL("embed.html", pageAddress());
   const address = escapeAmpersands(`${page}${options}${fragmentOf(element, subject)}`);
   const size = `width="100%" height="${height}"`;

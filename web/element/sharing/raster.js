@@ -1,9 +1,13 @@
 // Rasterizes an SVG image.
 
+import { nextTask } from "../pauses.js";
+
 // Safari refuses a canvas with more pixels than this.
 const PIXELS_MAX = 16_000_000;
 // PNG pixels per SVG pixel: enough for a slide.
 const PNG_SCALE = 3;
+// A PNG is drawn in horizontal bands of this size, so that the page stays responsive.
+const BAND_PIXELS = 1_000_000;
 
 /** Thrown if the page's Content Security Policy blocks images that a script has generated. */
 export class ImagesBlocked extends Error {
@@ -44,13 +48,27 @@ export async function imageOf(svg) {
  * @returns {Promise<Blob>}
  */
 export async function pngOf(svg) {
+  await nextTask();
   const image = await imageOf(svg);
+  await nextTask();
   const scale = Math.min(PNG_SCALE, Math.sqrt(PIXELS_MAX / (image.width * image.height)));
   const canvas = Object.assign(document.createElement("canvas"), {
     width: image.width * scale,
     height: image.height * scale,
   });
-  canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
+  const bandHeight = Math.ceil(BAND_PIXELS / canvas.width);
+  for (let top = 0; top < canvas.height; top += bandHeight) {
+    context.save();
+    context.beginPath();
+    context.rect(0, top, canvas.width, bandHeight);
+    context.clip();
+    context.drawImage(image, 0, 0, canvas.width, canvas.height);
+    context.restore();
+    // Browsers put off drawing until a pixel is read.
+    context.getImageData(0, top, 1, 1);
+    await nextTask();
+  }
   return new Promise((resolve, reject) =>
     canvas.toBlob((png) => (png ? resolve(png) : reject(new Error("The browser could not make a PNG.")))),
   );

@@ -1,5 +1,6 @@
-// Downloads what the playground shows: as a picture, a lesson, a trace, or a file that can be opened again.
+// Downloads what the playground shows: as a picture, a lesson, or a file that can be opened again.
 
+import { SUMMARY } from "../api/summary.js";
 import { download } from "./download.js";
 import { loadScript } from "../loading/loader.js";
 import { ImagesBlocked, pngOf } from "./raster.js";
@@ -7,9 +8,9 @@ import { exampleOrigin, formatScenarioFile, unpack } from "../opening/scenario.j
 
 /**
  * @param {import("../lifecycle.js").Lifecycle} instance
- * @param {string} kind "svg", "png", "lesson-file", "trace", or "save" for the open example or cluster.
+ * @param {string} kind "svg", "png", "lesson-file", or "save" for the open example or cluster.
  * @param {string} link The link to the lesson ("lesson-file") or to the cluster ("save").
- * @param {string} detail The trace's text ("trace"), or the `example` argument of `saveExampleOrCluster` ("save").
+ * @param {string} detail The `example` argument of `saveExampleOrCluster` ("save").
  */
 export async function save(instance, kind, link, detail) {
   const playground = instance.requirePlayground();
@@ -21,8 +22,6 @@ export async function save(instance, kind, link, detail) {
     else playground.report("png", ImagesBlocked.NEEDED);
   } else if (kind === "lesson-file") {
     download(`${link}\n`, "text/plain", "raft-lesson.txt");
-  } else if (kind === "trace") {
-    download(detail, "application/jsonl", "raft-playground.jsonl");
   } else {
     await saveExampleOrCluster(instance, link, detail);
   }
@@ -37,7 +36,7 @@ export async function save(instance, kind, link, detail) {
 async function saveExampleOrCluster({ element }, link, example) {
   const [id, step = "1"] = example.split(/&\w+=/);
   // Only a link can carry a task.
-  const canSaveScenario = example && !element.snapshot().task;
+  const canSaveScenario = example && !element[SUMMARY]().task;
   const source = canSaveScenario ? await sourceOf(id).catch(() => undefined) : undefined;
   // A custom example's ID encodes its whole scenario, so it is no use as a file name.
   const name = exampleOrigin(id) === "custom" ? "example" : id;

@@ -14,7 +14,6 @@ import { copyLater, homeworkLink } from "../full-page/teaching.js";
 
 /**
  * Runs one command. The meaning of `detail` depends on the command's `kind`:
- * - `trace`: the trace to save.
  * - `lesson`, `lesson-file`: the URL fragment that holds the lesson.
  * - `homework`: the puzzle's ID.
  * - `table`: the options of the cluster whose failure table is shared.
@@ -98,7 +97,7 @@ async function openOrSave(instance, kind, detail, keepsSolution) {
       await save(instance, kind, clusterLink(element, subjectOf(element, detail, keepsSolution)), detail);
       break;
     default:
-      // The other files, such as a picture or a trace, need no link.
+      // A picture needs no link.
       await save(instance, kind, "", detail);
   }
 }

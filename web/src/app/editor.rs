@@ -12,9 +12,9 @@ use std::rc::Rc;
 
 use playground_session::model::PartSet;
 use playground_session::model::example::Example;
-use playground_session::session::Action;
-use playground_session::view::{ImageSetting, PlayedExample, Remark, ScenarioRun, ScriptLines, script_of};
-use playground_text::{Text, examples as words};
+use playground_session::session::{Action, Timeline};
+use playground_session::view::{ImageSetting, PlayedExample, Remark, ScenarioRun, ScriptLines};
+use playground_text::Text;
 use serde::Serialize;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -35,10 +35,18 @@ pub(super) struct Editor {
     marked_line: Option<usize>,
 }
 
-struct Draft {
+impl Editor {
+    pub(super) fn is_playing_draft(&self) -> bool {
+        self.job.is_running()
+    }
+}
+
+pub(crate) struct Draft {
     scenario: UserScenario,
-    example: Rc<Example>,
-    image: Option<ImageSetting>,
+    pub(crate) example: Rc<Example>,
+    pub(crate) image: Option<ImageSetting>,
+    /// A long draft's history, so that opening or drawing the draft does not simulate it again.
+    pub(crate) history: Option<Box<Timeline>>,
     lines: ScriptLines,
 }
 
@@ -90,18 +98,14 @@ impl Kind {
 impl App {
     /// Asks the JavaScript to open the editor. If `is_example` is set and the open example has a source, the editor
     /// shows that source. Otherwise it shows a generated scenario that reproduces the cluster's history.
-    pub(super) fn ask_for_editor(&self, script: &ElementScript, is_example: bool) {
-        // The script gets either an example's ID or a scenario's source. The other string is empty.
-        let id = match &self.drawing.scene.example {
+    pub(super) fn ask_for_editor(&self, ctx: &Context<App>, is_example: bool) {
+        match &self.drawing.scene.example {
             // An example that disables a Raft rule can be replayed with the rule on. That variant has no source.
-            Some(open) if is_example && !open.example.has_rule_on() => &*open.example.id,
-            _ => "",
-        };
-        let source = id.is_empty().then(|| {
-            let (recording, end) = self.session.borrow().recorded();
-            script_of(&recording, end, &words::my_scenario().text(self.ui.locale))
-        });
-        script.notify("edit", &[id, source.as_deref().unwrap_or_default()]);
+            Some(open) if is_example && !open.example.has_rule_on() && !open.example.id.is_empty() => {
+                ctx.props().script.notify("edit", &[&*open.example.id, ""]);
+            }
+            _ => self.edit_history(ctx),
+        }
     }
 
     /// Asks the JavaScript to open a file's scenario in the editor, which then shows any mistakes. Returns whether that
@@ -184,25 +188,19 @@ impl App {
             scenario,
             example: Rc::new(played.example),
             image: played.image,
+            history: played.timeline,
             lines: played.lines,
         });
         self.editor.marked_line = None;
         if let Some(line) = line {
-            // Hand the simulated history to the session, so that opening the draft does not simulate it again.
-            self.session.get_mut().take_history(played.timeline);
             self.open_draft(&ctx.props().script);
             self.seek_to_line(ctx, line);
         }
     }
 
-    /// The example and the image of the last draft that could be played, if it has this text.
-    pub(crate) fn played_draft(&self, text: &str) -> Option<(Rc<Example>, Option<ImageSetting>)> {
-        let draft = self
-            .editor
-            .draft
-            .as_ref()
-            .filter(|draft| &*draft.scenario.text == text)?;
-        Some((Rc::clone(&draft.example), draft.image))
+    /// The last draft that could be played, if it has this text.
+    pub(crate) fn played_draft(&self, text: &str) -> Option<&Draft> {
+        self.editor.draft.as_ref().filter(|draft| &*draft.scenario.text == text)
     }
 
     /// Whether the example on screen has the same recording as the draft.
@@ -217,6 +215,7 @@ impl App {
     fn open_draft(&mut self, script: &ElementScript) {
         let Some(draft) = &self.editor.draft else { return };
         let example = draft.example.clone();
+        self.session.get_mut().take_history(draft.history.clone());
         self.examples
             .remember_scenario(draft.scenario.clone(), self.ui.locale.lang);
         self.alerts.clear_problems();

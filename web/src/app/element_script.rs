@@ -35,7 +35,11 @@ impl ElementScript {
 
     /// Asks the script to dispatch an event.
     pub(crate) fn notify(&self, event: &str, detail: &impl Serialize) {
-        let _ = self.0.call2(&JsValue::NULL, &event.into(), &to_js(detail));
+        self.notify_with(event, &to_js(detail));
+    }
+
+    pub(super) fn notify_with(&self, event: &str, detail: &JsValue) {
+        let _ = self.0.call2(&JsValue::NULL, &event.into(), detail);
     }
 }
 

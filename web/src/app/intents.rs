@@ -7,7 +7,6 @@
 use std::rc::Rc;
 
 use playground_session::session::Action;
-use playground_session::trace;
 use playground_text::problems;
 use yew::prelude::*;
 
@@ -31,7 +30,10 @@ impl App {
     pub(super) fn on_intent(&mut self, ctx: &Context<App>, intent: Intent) -> bool {
         let script = &ctx.props().script;
         match intent {
-            Intent::Act(action) => return self.on_action(ctx, action),
+            // A seek from a link or a script does not go far beyond the end, and what follows it relies on its result.
+            Intent::Act(action @ Action::SeekTo { .. }) => return self.on_action(ctx, action),
+            Intent::Act(action) => return self.prepare_and_act(ctx, action),
+            Intent::SeekInSlices(us) => return self.prepare_and_act(ctx, Action::SeekTo { us }),
             Intent::NewCluster => {
                 self.on_action(ctx, Action::Reset { seed: random_seed() });
             }
@@ -48,7 +50,11 @@ impl App {
                     help::open(&root);
                 }
             }
-            Intent::OpenPopover => return set_if_changed(&mut self.panels.has_opened_menu, true),
+            Intent::OpenPopover(id) => {
+                let is_first_time = self.panels.opened_menus.insert(id);
+                self.prepare_search();
+                return is_first_time;
+            }
             Intent::OpenMenu(shape, at) => menu::open(&shape, at),
             Intent::ToggleLecture => self.toggle_lecture(ctx),
             Intent::Classroom(intent) => {
@@ -61,6 +67,7 @@ impl App {
             }
             Intent::OpenLegend => self.fill_legend(),
             Intent::Share(kind) => self.share(ctx, kind, self.keeps_solution(kind)),
+            Intent::SaveTrace => self.save_trace(ctx),
             Intent::HandIn => {
                 let keeps_solution = false;
                 self.share(ctx, "link", keeps_solution);
@@ -120,18 +127,23 @@ impl App {
             }
             Intent::EditExample => {
                 let is_example = true;
-                self.ask_for_editor(script, is_example);
+                self.ask_for_editor(ctx, is_example);
             }
             Intent::EditCluster => {
                 let session = self.session.get_mut();
                 // After a move in a puzzle (`proof` encodes the moves), edit the user's history instead of the puzzle.
                 let is_example = session.shows_example() && session.proof().is_none();
-                self.ask_for_editor(script, is_example);
+                self.ask_for_editor(ctx, is_example);
             }
             Intent::NewFigure => script.notify("new-figure", &()),
             Intent::EraseProgress => Solved::erase(),
             Intent::RestoreProgress => Solved::restore(),
-            Intent::Cancel => self.cancel_job(script),
+            Intent::Cancel if self.job.progress().is_some() => self.cancel_job(script),
+            Intent::Cancel => {
+                self.errands.shown().inspect(|job| job.cancel());
+                // A seek stops where it has got to.
+                self.refresh(ctx, Pace::Whole);
+            }
             Intent::CloseTrace => self.close_trace(ctx),
         }
         true
@@ -181,11 +193,6 @@ impl App {
     /// whose meaning depends on the command.
     fn share(&mut self, ctx: &Context<App>, kind: &str, keeps_solution: bool) {
         let content = match kind {
-            // The text of the trace file.
-            "trace" => {
-                let (recording, until) = self.session.get_mut().recorded();
-                trace::write(&recording, until)
-            }
             "clip" | "strip" | "element" => {
                 // These open a dialog. Pause for it, and tell the script whether playback was running.
                 let state = if self.drawing.scene.playing { "playing" } else { "" };

@@ -8,21 +8,12 @@
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
-use js_sys::{Date, Promise};
 use playground_text::Text;
-use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
-use web_sys::MessageChannel;
 use yew::html::Scope;
 use yew::{Callback, Component};
 
 use super::queue;
-
-/// How long a job may block the page.
-const SLICE_MS: f64 = 16.0;
-/// Progress appears only after this delay: most jobs finish before anyone would notice them.
-const SHOWN_AFTER_MS: f64 = 400.0;
-const PROGRESS_INTERVAL_MS: f64 = 200.0;
+use super::slices::Slices;
 
 type ProgressText = RefCell<Option<Text>>;
 
@@ -42,8 +33,7 @@ impl Job {
         JobRunner {
             progress: Rc::downgrade(&self.0.borrow()),
             send: Callback::from(move |message: C::Message| queue::send(&owner, message)),
-            yield_at_ms: Date::now() + SLICE_MS,
-            show_at_ms: Date::now() + SHOWN_AFTER_MS,
+            slices: Slices::begin(),
         }
     }
 
@@ -67,22 +57,16 @@ pub(super) struct JobRunner<M> {
     /// The slot for the progress text. It can no longer be upgraded once the job is cancelled.
     progress: Weak<ProgressText>,
     send: Callback<M>,
-    yield_at_ms: f64,
-    show_at_ms: f64,
+    slices: Slices,
 }
 
 impl<M: From<Progress>> JobRunner<M> {
     /// Yields to the browser if the slice is used up. Returns `false` if the job has been cancelled.
     pub(super) async fn checkpoint(&mut self, progress: impl FnOnce() -> Text) -> bool {
-        let now = Date::now();
-        if now >= self.yield_at_ms {
-            if now >= self.show_at_ms {
-                self.show_at_ms = now + PROGRESS_INTERVAL_MS;
-                self.show_progress(progress());
-            }
-            next_task().await;
-            self.yield_at_ms = Date::now() + SLICE_MS;
+        if self.slices.is_progress_due() {
+            self.show_progress(progress());
         }
+        self.slices.yield_if_due().await;
         self.progress.strong_count() > 0
     }
 
@@ -100,15 +84,4 @@ impl<M: From<Progress>> JobRunner<M> {
             self.send.emit(result);
         }
     }
-}
-
-/// Lets the browser handle input and draw. A timeout would do that too, but browsers delay a chain of timeouts by 4 ms
-/// each, and by a second in a hidden tab.
-async fn next_task() {
-    let Ok(channel) = MessageChannel::new() else { return };
-    let received = Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
-    if channel.port2().post_message(&JsValue::NULL).is_ok() {
-        let _ = JsFuture::from(received).await;
-    }
-    channel.port1().close();
 }

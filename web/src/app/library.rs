@@ -22,6 +22,7 @@ use yew::prelude::*;
 use super::drawing::Pace;
 use super::examples::{self, Loading, Position, UserScenario};
 use super::reader::prefers_reduced_motion;
+use super::slices::Slices;
 use super::{App, Msg, practice, scenarios};
 use crate::ui::Intent;
 
@@ -91,12 +92,29 @@ impl App {
         if needs_library || suggests_others {
             self.request_library(ctx);
         }
+        self.prepare_search();
         match self.examples.take_pending(self.ui.locale.lang) {
             Some(Ok((example, position))) => open_example(ctx, example, position),
             Some(Err(problem)) => ctx.link().send_message(Msg::Failed(problem)),
             None => self.translate_example(ctx),
         }
         self.refresh(ctx, Pace::Whole);
+    }
+
+    /// Builds the search index in the background, once the library has loaded and the user has opened its list.
+    pub(super) fn prepare_search(&self) {
+        let library = self.examples.library(self.ui.locale.lang).cloned();
+        if let Some(library) = library
+            && self.panels.opened_menus.contains("examples")
+        {
+            spawn_local(async move {
+                let mut slices = Slices::begin();
+                slices.yield_now().await;
+                while library.prepare_search() {
+                    slices.yield_if_due().await;
+                }
+            });
+        }
     }
 
     /// Opens an example between messages, if it is at hand. Returns whether it is.

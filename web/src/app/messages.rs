@@ -12,6 +12,7 @@ use playground_session::model::Scene;
 use playground_session::session::{Action, Player, Session};
 use playground_text::{Text, problems};
 use wasm_bindgen::JsValue;
+use web_sys::Blob;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -74,6 +75,11 @@ pub(crate) enum Msg {
     /// A link's replayed history, and any problem with it.
     Replayed(Box<Session>, Option<Text>),
     Progress(job::Progress),
+    /// The history that this action needs has been simulated. There is no action if that history has gone.
+    Prepared(Option<Action>),
+    TraceWritten(Blob),
+    /// A script for the editor.
+    ScriptWritten(String),
     /// The job has failed, or a file could not be loaded.
     Failed(Text),
     Shared(ShareStatus),
@@ -198,12 +204,19 @@ impl App {
             }
             Msg::TraceOpened(player) => self.on_trace_opened(script, player),
             Msg::Progress(job::Progress { is_first }) => {
-                if is_first {
+                if is_first && (self.job.is_running() || self.editor.is_playing_draft()) {
                     // Pause the cluster that the job's result will replace.
                     self.session.get_mut().update(Action::Pause);
                 }
                 script.notify("busy", &());
             }
+            Msg::Prepared(action) => {
+                if let Some(action) = action {
+                    self.on_action(ctx, action);
+                }
+            }
+            Msg::TraceWritten(file) => script.notify_with("trace-file", &file),
+            Msg::ScriptWritten(source) => script.notify("edit", &["", &source]),
             Msg::Replayed(session, problem) => {
                 self.session.get_mut().replace_with(*session);
                 self.report_problems(ctx, problem.into_iter().collect());

@@ -22,6 +22,7 @@ mod clauses;
 mod drawing;
 pub(crate) mod editor;
 pub(crate) mod element_script;
+pub(crate) mod errands;
 pub(crate) mod examples;
 mod files;
 mod focus_origin;
@@ -42,6 +43,7 @@ mod reporting;
 mod root;
 mod scenarios;
 mod signature;
+pub(crate) mod slices;
 pub(crate) mod snapshot;
 mod startup;
 pub(crate) mod still;
@@ -65,6 +67,7 @@ use crate::app::alerts::Alerts;
 use crate::app::announcer::Announcer;
 use crate::app::drawing::Drawing;
 use crate::app::element_script::{ElementScript, PageLanguage};
+use crate::app::errands::Errands;
 use crate::app::examples::{Examples, Loading};
 use crate::app::job::Job;
 use crate::app::reader::Reader;
@@ -118,6 +121,7 @@ pub(crate) struct App {
     examples: Examples,
     /// Long work that opens something, such as replaying a link or reading a trace.
     job: Job,
+    errands: Errands,
     editor: editor::Editor,
     alerts: Alerts,
     due_notices: DueNotices,
@@ -192,6 +196,7 @@ impl Component for App {
             reader: Cell::default(),
             examples: Examples::default(),
             job,
+            errands: Errands::default(),
             editor: editor::Editor::default(),
             alerts: Alerts::new(problems),
             due_notices: DueNotices::default(),
@@ -240,7 +245,7 @@ impl Component for App {
             partitioning: self.partitioning,
             library: self.examples.library(lang),
             has_library_failed: self.examples.state == Loading::Failed,
-            progress: self.job.progress(),
+            progress: self.job.progress().or_else(|| self.errands.shown()?.progress()),
             version: &ctx.props().options.version,
         };
         let content = html! {
@@ -324,6 +329,9 @@ impl App {
 
     /// Applies an action. The script calls this between messages.
     pub(crate) fn act(&self, action: Action) {
+        if action.moves_time() || action.changes_cluster() {
+            self.errands.preparation.cancel();
+        }
         if action.replaces_cluster() {
             self.reset_playback();
         }
@@ -384,6 +392,7 @@ impl App {
     /// Gives up whatever is still loading, so that the latest request wins instead of the slowest.
     pub(crate) fn cancel_loading(&self) {
         self.job.cancel();
+        self.errands.script.cancel();
         self.examples.cancel_pending();
     }
 

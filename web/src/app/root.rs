@@ -47,8 +47,8 @@ impl Root {
             on_key(event, by_tab);
         });
         let on_click = page.ui.on_some(|event: MouseEvent| {
-            let opens_popover = dom::closest(&event, "[popovertarget]").is_some();
-            opens_popover.then_some(Intent::OpenPopover)
+            let button = dom::closest(&event, "[popovertarget]")?;
+            button.get_attribute("popovertarget").map(Intent::OpenPopover)
         });
 
         // An embedded playground is a single tab stop; see `tab-stop.js`.

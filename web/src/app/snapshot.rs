@@ -132,11 +132,26 @@ struct PropertySnapshot {
 }
 
 pub(crate) fn snapshot(app: &App) -> JsValue {
+    let mut snapshot = without_logs(app);
+    app.read(|_, scene, _| {
+        for (server, row) in snapshot.servers.iter_mut().zip(scene.logs.iter()) {
+            server.log = log_snapshot(row);
+        }
+    });
+    to_js(&snapshot)
+}
+
+/// A snapshot with empty logs, whose cost does not grow with the history.
+pub(crate) fn summary(app: &App) -> JsValue {
+    to_js(&without_logs(app))
+}
+
+fn without_logs(app: &App) -> Snapshot {
     let now_us = app.now().us;
     let is_suspended = !app.viewport.lets_time_run();
     let mut snapshot = app.read(|session, scene, locale| Snapshot::of(now_us, is_suspended, session, scene, locale));
     snapshot.task = task_suffix(app);
-    to_js(&snapshot)
+    snapshot
 }
 
 /// The link suffix for the open homework, followed by the one for the student's answer. `None` if there is neither.
@@ -151,7 +166,7 @@ fn task_suffix(app: &App) -> Option<String> {
 }
 
 impl Snapshot {
-    /// Fills in everything except `task`, which depends on the panels rather than the scene.
+    /// Fills in everything except the logs and `task`, which depends on the panels rather than the scene.
     fn of(now_us: u64, is_suspended: bool, session: &Session, scene: &Scene, locale: Locale) -> Snapshot {
         let servers = scene.servers.iter().zip(scene.logs.iter());
         // An example no longer counts as open once the user has changed its cluster.
@@ -212,6 +227,11 @@ fn cut_directions(links: &[LinkView]) -> Vec<[u64; 2]> {
     cut
 }
 
+fn log_snapshot(row: &LogRow) -> Vec<EntrySnapshot> {
+    let entries = (row.first_index..).zip(row.entries.iter());
+    entries.map(|(index, entry)| entry_snapshot(index, &entry)).collect()
+}
+
 fn server_snapshot(server: &ServerView, row: &LogRow, locale: Locale) -> ServerSnapshot {
     let granted = server.votes.iter().filter(|mark| mark.state == VoteState::Granted);
     ServerSnapshot {
@@ -225,10 +245,7 @@ fn server_snapshot(server: &ServerView, row: &LogRow, locale: Locale) -> ServerS
         votes: granted.map(|mark| mark.from).collect(),
         commit_index: row.commit_index,
         durable_index: row.durable_index,
-        log: (row.first_index..)
-            .zip(row.entries.iter())
-            .map(|(index, entry)| entry_snapshot(index, &entry))
-            .collect(),
+        log: Vec::new(),
         state: Rc::clone(&row.state),
         next_index: row.progress.map(|progress| progress.next_index),
         match_index: row.progress.map(|progress| progress.match_index),

@@ -12,9 +12,7 @@ use playground_session::model::{Layer, Layers, PartSet};
 use playground_session::palette::Theme;
 use playground_session::picture::svg::{Colors, Element};
 use playground_session::picture::{Arrangement, Still};
-use playground_session::session::{Instant, Moment};
-use playground_session::view::script_of;
-use playground_text::{Lang, share};
+use playground_text::Lang;
 
 use super::App;
 use crate::page::frame;
@@ -38,6 +36,15 @@ impl App {
             None => Clip::of_session(&mut self.session.borrow_mut(), locale),
         };
         (clip, self.clip_look(), locale.lang)
+    }
+
+    /// Like [`App::clip`], but without the search for a range to show.
+    pub(crate) fn clip_of_moment(&self) -> (Clip, Look, Lang) {
+        if self.trace.borrow().is_some() {
+            return self.clip();
+        }
+        let clip = Clip::of_moment(&mut self.session.borrow_mut(), self.ui.locale);
+        (clip, self.clip_look(), self.ui.locale.lang)
     }
 
     /// The look of a clip that resembles what is on screen.
@@ -86,23 +93,12 @@ impl App {
         }
         let is_chosen_by_example = self.appearance.show.has(PartSet::SEQUENCE) && !self.appearance.has_own_parts();
         let height = if is_chosen_by_example {
-            let (mut clip, look, _) = self.clip();
+            let (mut clip, look, _) = self.clip_of_moment();
             clip.sequence_height(&look, self.appearance.sequence_width())
         } else {
             None
         };
         frame::set_sequence_height(root, height);
-    }
-
-    /// Writes a scenario that reproduces the cluster up to a time, or else up to the cursor.
-    pub(crate) fn write_scenario(&self, until_us: Option<u64>) -> String {
-        let (recording, cursor) = self.session.borrow().recorded();
-        let end = until_us.map_or(cursor, |us| Moment {
-            // Only the time limits the script.
-            step: u64::MAX,
-            at: Instant(us),
-        });
-        script_of(&recording, end, &share::a_cluster().text(self.ui.locale))
     }
 
     /// Draws the current moment: as a figure for a printed embed, as a sequence diagram if one is shown, and otherwise
@@ -114,7 +110,7 @@ impl App {
 
         let is_figure = show != PartSet::ALL;
         if purpose == Purpose::Print && is_figure {
-            let (mut clip, look, _) = self.clip();
+            let (mut clip, look, _) = self.clip_of_moment();
             let look = Look {
                 theme,
                 arrangement: Arrangement::of(self.appearance.pictures()),
@@ -124,7 +120,7 @@ impl App {
             return clip.poster(None, &look);
         }
         if self.drawing.scene.sequence.is_some() {
-            let (mut clip, look, _) = self.clip();
+            let (mut clip, look, _) = self.clip_of_moment();
             let look = Look { theme, ..look };
             return match purpose {
                 Purpose::Slide => clip.sequence_for_slide(&look),

@@ -3,18 +3,22 @@
 //! A [`Clip`] holds its own copy of the history, so drawing never disturbs the playground. For an animation, the script
 //! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip takes a single call.
 
-use js_sys::Reflect;
+use js_sys::{Promise, Reflect};
 use playground_session::clip::{self, Look, Range, Reel};
 use playground_session::model::{Layers, PartSet};
 use playground_session::palette::Theme;
 use playground_session::picture::Arrangement;
+use playground_session::session::{Instant, Moment};
 use playground_text::{Lang, Text, share};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::future_to_promise;
 
 use super::Playground;
+use super::watcher::Watcher;
 use crate::app::App;
 use crate::app::element_script::to_js;
+use crate::app::errands::write_script;
 
 #[wasm_bindgen]
 impl Playground {
@@ -24,9 +28,28 @@ impl Playground {
         Some(Clip::new(clip, look, lang))
     }
 
-    /// A scenario that reproduces the cluster up to a time, or else up to the cursor.
-    pub fn script(&self, until_us: Option<f64>) -> Option<String> {
-        self.with_app(|app| app.write_scenario(until_us.map(|us| us as u64)))
+    /// Like [`Playground::clip`], for a figure, which needs no range.
+    #[wasm_bindgen(js_name = clipOfMoment)]
+    pub fn clip_of_moment(&self) -> Option<Clip> {
+        let (clip, look, lang) = self.with_app(App::clip_of_moment)?;
+        Some(Clip::new(clip, look, lang))
+    }
+
+    /// Promises a scenario that reproduces the cluster up to a time, or else up to the cursor. If the watcher cancels,
+    /// the result is undefined.
+    pub fn script(&self, until_us: Option<f64>, watcher: Watcher) -> Option<Promise> {
+        let ((recording, cursor), locale) =
+            self.with_app(|app| app.read(|session, _, locale| (session.recorded(), locale)))?;
+        let end = until_us.map_or(cursor, |us| Moment {
+            // Only the time limits the script.
+            step: u64::MAX,
+            at: Instant(us as u64),
+        });
+        Some(future_to_promise(async move {
+            let title = share::a_cluster().text(locale);
+            let script = write_script(&recording, end, &title, watcher.checkpoints(locale.lang)).await;
+            Ok(script.into())
+        }))
     }
 }
 
@@ -120,6 +143,15 @@ impl Clip {
         let (range, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
         let strip = self.clip.strip(&range, &look).map_err(|problem| self.error(&problem))?;
         Ok(strip.to_string())
+    }
+
+    /// Renders a figure's moment as SVG, without playing its script.
+    ///
+    /// # Errors
+    /// Fails if an option is invalid.
+    pub fn sketch(&mut self, stop: usize, options: &JsValue) -> Result<String, JsError> {
+        let (_, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
+        Ok(self.clip.sketch(stop, &look).to_string())
     }
 
     /// Returns the description of a figure's opening moment, and that moment's time in microseconds. An example is

@@ -17,13 +17,15 @@ use playground_session::palette::Theme;
 use playground_session::picture::Arrangement;
 use playground_session::picture::poster::PHONE_DIAGRAM_WIDTH;
 use playground_session::picture::svg::Element;
-use playground_session::session::{Action, Session};
+use playground_session::session::{Action, Session, Timeline};
 use playground_session::view::{Audience, ImageKind, ImageSetting, ScenarioRun, with_heading, without_idle_lines};
 use playground_text::{Locale, Text, problems};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 use super::Playground;
+use super::watcher::Watcher;
+use crate::app::App;
 use crate::app::element_script::to_js;
 use crate::page::options::{self, Attributes, Options};
 use crate::ring::shapes::node_of;
@@ -37,6 +39,8 @@ pub struct Figure {
     example: Option<Rc<Example>>,
     /// The image that the scenario asks for, if any.
     image: Option<ImageSetting>,
+    /// A long scenario's history, which [`Figure::open`] would otherwise simulate again.
+    history: Option<Box<Timeline>>,
     note: Option<String>,
     exceeds_limit: bool,
 }
@@ -77,12 +81,14 @@ impl Playground {
     /// Loads the editor's draft into a figure, if this text is the one that was played last. Returns whether it was.
     #[wasm_bindgen(js_name = lendDraft)]
     pub fn lend_draft(&self, text: &str, figure: &mut Figure) -> bool {
-        let Some((example, image)) = self.with_app(|app| app.played_draft(text)).flatten() else {
-            return false;
+        let lend = |app: &App| {
+            let draft = app.played_draft(text)?;
+            figure.example = Some(Rc::clone(&draft.example));
+            figure.image = draft.image;
+            figure.history.clone_from(&draft.history);
+            Some(())
         };
-        figure.example = Some(example);
-        figure.image = image;
-        true
+        self.with_app(lend).flatten().is_some()
     }
 }
 
@@ -105,6 +111,7 @@ impl Figure {
             options,
             example: None,
             image: None,
+            history: None,
             note: None,
             exceeds_limit: false,
         })
@@ -112,25 +119,48 @@ impl Figure {
 
     /// Plays a scenario. Returns its first failure, if any. For its author, a flaw is a failure too.
     pub fn play(&mut self, text: &str, is_for_author: bool) -> Result<Option<String>, JsError> {
+        let run = self.parse(text, is_for_author)?;
+        self.finish(run)
+    }
+
+    /// Like [`Figure::play`], but the page stays responsive. If the watcher cancels, nothing is loaded.
+    #[wasm_bindgen(js_name = playInSlices)]
+    pub async fn play_in_slices(
+        &mut self,
+        text: &str,
+        is_for_author: bool,
+        watcher: Watcher,
+    ) -> Result<Option<String>, JsError> {
+        let mut checkpoint = watcher.checkpoints(self.options.lang);
+        let mut run = self.parse(text, is_for_author)?;
+        while run.advance() {
+            if !checkpoint(run.progress()).await {
+                return Ok(None);
+            }
+        }
+        self.finish(run)
+    }
+
+    fn parse(&mut self, text: &str, is_for_author: bool) -> Result<ScenarioRun, JsError> {
         let audience = if is_for_author {
             Audience::Author
         } else {
             Audience::Reader
         };
-        let run = match ScenarioRun::parse(text, self.options.presentation.names, audience) {
-            Ok(run) => run,
-            Err(error) => {
-                self.exceeds_limit = error.exceeds_limit();
-                return Err(self.error(&error.describe()));
-            }
-        };
+        ScenarioRun::parse(text, self.options.presentation.names, audience).map_err(|error| {
+            self.exceeds_limit = error.exceeds_limit();
+            self.error(&error.describe())
+        })
+    }
+
+    fn finish(&mut self, run: ScenarioRun) -> Result<Option<String>, JsError> {
         let played = run.finish(self.options.lang);
         // A scenario that parses is refused only if it exceeds a limit. Other failures are in `played.failure`.
         self.exceeds_limit = played.is_err();
         let played = played.map_err(|why| self.error(&why))?;
 
         self.note = played.note_in(self.options.lang);
-        self.session.take_history(played.timeline);
+        self.history = played.timeline;
         self.image = played.image;
         let locale = Locale {
             lang: self.options.lang,
@@ -190,6 +220,7 @@ impl Figure {
             return Ok(());
         };
         let stop = example.parse_stop_number(stop_number).map_err(|why| self.error(&why))?;
+        self.session.take_history(self.history.clone());
         self.session.update(Action::OpenExample { example, stop });
         self.session.update(Action::GoToStop(stop));
         Ok(())

@@ -14,6 +14,7 @@ mod figure;
 mod opening;
 mod target;
 mod teaching;
+mod watcher;
 
 use std::cell::Cell;
 
@@ -26,7 +27,7 @@ use yew::{AppHandle, Renderer};
 
 use crate::app::element_script::ElementScript;
 use crate::app::mount_point::{self, MountPoint};
-use crate::app::snapshot::snapshot;
+use crate::app::snapshot::{snapshot, summary};
 use crate::app::still::Purpose;
 use crate::app::{App, AppProps, AttributeChange, Msg, examples, queue};
 use crate::menus::share::ShareStatus;
@@ -167,6 +168,11 @@ impl Playground {
     /// The current state as a plain object.
     pub fn snapshot(&self) -> JsValue {
         self.with_app(snapshot).unwrap_or(JsValue::NULL)
+    }
+
+    /// Like [`Playground::snapshot`], but with empty logs.
+    pub fn summary(&self) -> JsValue {
+        self.with_app(summary).unwrap_or(JsValue::NULL)
     }
 
     /// Encodes the current state. A playground that opens the code shows exactly the same moment.

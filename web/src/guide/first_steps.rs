@@ -11,7 +11,7 @@ use playground_text::{Text, examples, first_steps as words, rules, story};
 use yew::prelude::*;
 
 use crate::menus::help;
-use crate::ui::{Intent, Ui, dom, popover};
+use crate::ui::{Ui, dom, popover};
 
 #[derive(PartialEq)]
 pub(crate) struct Props {
@@ -163,7 +163,6 @@ fn ways_on(can_rewind: bool, ui: &Ui) -> Html {
             <button
                 class="primary"
                 popovertarget="rules"
-                onclick={ui.click(Intent::OpenPopover)}
                 onkeydown={|event: KeyboardEvent| popover::on_opener_key(&event)}
             >
                 { rules::break_a_rule().text(locale) }

@@ -127,7 +127,11 @@ fn on_search_key(event: &KeyboardEvent) {
 /// The search results, or else the chapters.
 fn content(props: &Props, library: &Library) -> Html {
     let is_search = !props.query.trim().is_empty();
-    let found = library.search(&props.query);
+    let found = if is_search {
+        library.search(&props.query)
+    } else {
+        Vec::new()
+    };
     // The class follows a Chinese lecture, so that is what most Chinese readers have come for.
     let mut chapters = Vec::from_iter(&library.chapters);
     if props.ui.locale.lang == Lang::Zh {

@@ -42,9 +42,9 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced
             </ul>
             <ul>
                 // Unless the header is narrow, it has its own buttons for these two menus and the language.
-                { submenu_item("share", NARROW_ONLY, &share::share(), Intent::OpenPopover, ui) }
-                { submenu_item("settings", NARROW_ONLY, &cluster::settings(), Intent::OpenPopover, ui) }
-                { submenu_item("rules", EVERYWHERE, &rules::break_a_rule(), Intent::OpenPopover, ui) }
+                { submenu_item("share", NARROW_ONLY, &share::share(), None, ui) }
+                { submenu_item("settings", NARROW_ONLY, &cluster::settings(), None, ui) }
+                { submenu_item("rules", EVERYWHERE, &rules::break_a_rule(), None, ui) }
                 { item(NARROW_ONLY, &clauses::open(), None, Some(ui.click(Intent::Tab(Tab::Rules))), ui) }
                 { control_item(NARROW_ONLY, &controls::other_language(), &LANGUAGE, ui) }
                 { control_item(EVERYWHERE, &theme, &THEME, ui) }
@@ -54,7 +54,7 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced
             <h2>{ lesson::for_teachers().text(locale) }</h2>
             <ul>
                 if is_full_page {
-                    { submenu_item("lesson", EVERYWHERE, &lesson::lesson(), LessonIntent::OpenMenu.into(), ui) }
+                    { submenu_item("lesson", EVERYWHERE, &lesson::lesson(), Some(LessonIntent::OpenMenu.into()), ui) }
                 }
                 { control_item(FOR_PROJECTORS, &controls::lecture(), &LECTURE, ui) }
             </ul>
@@ -96,8 +96,8 @@ fn item(
 }
 
 /// An item that replaces this menu with the popover `id`.
-fn submenu_item(id: &'static str, class: &'static str, name: &Text, intent: Intent, ui: &Ui) -> Html {
-    let on_click = ui.on(move |event: MouseEvent| {
+fn submenu_item(id: &'static str, class: &'static str, name: &Text, intent: Option<Intent>, ui: &Ui) -> Html {
+    let on_click = ui.on_some(move |event: MouseEvent| {
         close_menu(&event);
         intent.clone()
     });

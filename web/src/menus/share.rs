@@ -76,6 +76,18 @@ pub(crate) fn menu(props: &Props) -> Html {
     let small_button = |intent: Intent, name: Text, hint: Text| {
         html! { <button title={hint.text(ui.locale)} onclick={ui.click(intent)}>{ name.text(ui.locale) }</button> }
     };
+    let closing_button = |intent: Intent, name: Text, hint: Text| {
+        html! {
+            <button
+                popovertarget="share"
+                popovertargetaction="hide"
+                title={hint.text(ui.locale)}
+                onclick={ui.click(intent)}
+            >
+                { name.text(ui.locale) }
+            </button>
+        }
+    };
     let link_hint = match props.includes_solution {
         Some(false) => words::link_without_solution(),
         _ => hint_or_warning(words::link_hint()),
@@ -115,19 +127,12 @@ pub(crate) fn menu(props: &Props) -> Html {
             </div>
             <div class="in-a-row files for-cluster">
                 { small_button(Intent::Share("save"), save, words::save_hint()) }
-                { small_button(Intent::Share("trace"), words::trace(), words::trace_hint()) }
+                { closing_button(Intent::SaveTrace, words::trace(), words::trace_hint()) }
                 if !props.is_readonly {
                     { small_button(Intent::Share("open"), words::open(), words::open_hint()) }
                 }
                 if props.can_edit {
-                    <button
-                        popovertarget="share"
-                        popovertargetaction="hide"
-                        title={words::edit_hint().text(ui.locale)}
-                        onclick={ui.click(Intent::EditCluster)}
-                    >
-                        { words::edit().text(ui.locale) }
-                    </button>
+                    { closing_button(Intent::EditCluster, words::edit(), words::edit_hint()) }
                 }
             </div>
             <div class="shared" role="status">{ status_message(&props.share_status, ui) }</div>

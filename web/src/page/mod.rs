@@ -209,19 +209,19 @@ impl Page<'_> {
             tour_step: self.panels.tour_step,
             menus: header::Menus {
                 lesson: parts::menus::lesson(self),
-                examples: self.lazy_menu(parts::menus::examples),
-                share: self.lazy_menu(parts::menus::share),
-                settings: self.lazy_menu(parts::menus::settings),
-                rules: self.lazy_menu(parts::menus::rules),
+                examples: self.lazy_menu("examples", parts::menus::examples),
+                share: self.lazy_menu("share", parts::menus::share),
+                settings: self.lazy_menu("settings", parts::menus::settings),
+                rules: self.lazy_menu("rules", parts::menus::rules),
             },
             ui: self.ui.clone(),
         };
         Part::new(header::view, props)
     }
 
-    /// A menu's content, which stays empty until the user first opens a menu.
-    fn lazy_menu(&self, content: fn(&Page) -> Part) -> Part {
-        if self.panels.has_opened_menu {
+    /// A menu's content, which stays empty until the user first opens it.
+    fn lazy_menu(&self, id: &str, content: fn(&Page) -> Part) -> Part {
+        if self.panels.opened_menus.contains(id) {
             content(self)
         } else {
             Part::default()
@@ -365,8 +365,8 @@ impl Page<'_> {
             None if has_buttons && self.appearance.layers.has(Layer::Actions) => {
                 let props = actions::Props {
                     state: self.row_state(),
-                    presets: self.lazy_menu(parts::menus::presets),
-                    more: self.lazy_menu(parts::menus::more_actions),
+                    presets: self.lazy_menu("partition", parts::menus::presets),
+                    more: self.lazy_menu("more", parts::menus::more_actions),
                     picture_switch: self.picture_switch_below_picture().unwrap_or_default(),
                 };
                 Part::new(actions::view, props)

@@ -2,6 +2,7 @@
 //! it when an intent arrives, and lends it to the page for each render. None of it affects the cluster.
 
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use playground_session::lesson::{HandIn, LessonProgress};
@@ -33,8 +34,8 @@ pub(crate) struct Panels {
     pub(crate) legend_signs: Rc<[Sign]>,
     /// The query in the example search.
     pub(crate) query: Rc<str>,
-    /// Whether the user has opened any menu. Until then, menus are rendered empty, so that the page starts sooner.
-    pub(crate) has_opened_menu: bool,
+    /// The IDs of the menus that the user has opened. The others are rendered empty, which saves time.
+    pub(crate) opened_menus: BTreeSet<String>,
     pub(crate) share_status: ShareStatus,
     /// The ID of the puzzle whose solution the user has chosen to put into links.
     pub(crate) shared_solution: Option<Rc<str>>,

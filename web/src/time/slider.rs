@@ -13,7 +13,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::time::seek_gesture::{self, Gesture};
-use crate::ui::{Ui, dom};
+use crate::ui::{Intent, Ui, dom};
 
 /// A click within this distance of a mark seeks to that mark.
 const REACH_PX: f64 = 12.0;
@@ -30,7 +30,7 @@ pub(super) fn seek_by_key(span_us: u64, ui: &Ui) -> Callback<KeyboardEvent> {
         let us = time_for_key(&slider_of(&event)?, &event, span_us)?;
         sender.send(Action::Pause);
         dom::consume(&event);
-        Some(Action::SeekTo { us })
+        Some(Intent::SeekInSlices(us))
     })
 }
 
@@ -57,7 +57,7 @@ pub(super) fn seek_to_pointer(lanes: &[Lane], marks: &Rc<[Mark]>, span_us: u64, 
             let reach_us = (REACH_PX / area.width().max(1.0) * span_us as f64) as u64;
             us = mark_at(&marks, server, us, reach_us).map_or(us, |mark| mark.at_us);
         }
-        Some(Action::SeekTo { us })
+        Some(Intent::SeekInSlices(us))
     })
 }
 

@@ -13,9 +13,11 @@ use super::lesson_intent::LessonIntent;
 /// An action for the session, or something that concerns only the page.
 #[derive(Clone)]
 pub(crate) enum Intent {
-    /// A popover's button has been pressed.
-    OpenPopover,
+    /// The button of the popover with this ID has been pressed.
+    OpenPopover(String),
     Act(Action),
+    /// Moves the time slider to this many microseconds, which can be far beyond the end of the history.
+    SeekInSlices(u64),
     NewCluster,
     /// Returns a figure to the state that its author chose.
     StartOver,
@@ -66,6 +68,7 @@ pub(crate) enum Intent {
     CloseTrace,
     /// Runs the command with this name in `share.js`, such as "link" or "svg".
     Share(&'static str),
+    SaveTrace,
     /// Copies the link to a student's work, which never has the author's solution.
     HandIn,
     /// Ticks or clears the box that puts the open puzzle's solution into links.

@@ -16,6 +16,7 @@ import { download } from "../../element/sharing/download.js";
 import { imageOf } from "../../element/sharing/raster.js";
 import { fileTag, wordsOf } from "../../element/words.js";
 import { button, html } from "../../element/dom.js";
+import { afterFrame } from "../../element/pauses.js";
 import { fileNameOf } from "./drafts.js";
 
 /** @typedef {{ title: string, lang: string, canSave: boolean }} Details */
@@ -36,6 +37,7 @@ export class FigurePane {
   /** The parts in the `show:` line that are not pictures. */
   #otherParts = "";
   #hasImageLine = false;
+  #isOutdated = true;
   #canSave = false;
   #isSavingClip = false;
 
@@ -57,6 +59,7 @@ export class FigurePane {
 
   /** Keeps the last image in view, but not for saving, because the script has changed or the pane is hidden. */
   markOutdated() {
+    this.#isOutdated = true;
     this.#animation.stop();
     this.#allowSaving(false);
   }
@@ -66,11 +69,13 @@ export class FigurePane {
    * @param {Details} details
    */
   async show(script, { title, lang, canSave }) {
-    // The playground is still reporting that it has played the script, and can lend it only afterwards.
-    await Promise.resolve();
     const file = { name: fileNameOf(title), svg: "", script, lang };
     this.#file = file;
     this.markOutdated();
+    this.#isOutdated = false;
+    // The playground is still reporting that it has played the script, and can lend it only afterwards.
+    await afterFrame();
+    if (file !== this.#file || this.#isOutdated) return;
     this.#clipFacts.textContent = "";
 
     const image = this.#imageOfFile();
@@ -82,11 +87,13 @@ export class FigurePane {
       this.#allowSaving(canSave);
 
       const isClip = image.asksForClip;
+      if (!isClip) await afterFrame();
       const preview = isClip
         ? this.#animate(image.reel(), title)
         : Object.assign(await imageOf(svg), { alt: alternative });
       const usage = html("p", {}, wordsOf(lang, editorTexts)(isClip ? "use_clip" : "use_image"));
       const code = html("code", {}, markdown(title, `${file.name}.${isClip ? "gif" : "svg"}`, ""));
+      await afterFrame();
       if (file === this.#file) this.#sheet.replaceChildren(preview, usage, code);
     } catch (reason) {
       this.#showError(reason);

@@ -37,6 +37,15 @@ impl Clip {
         }
     }
 
+    /// Draws the poster that the history's script is going to have. A generated script has no captions.
+    pub fn sketch(&mut self, stop: usize, look: &Look) -> Element {
+        let mut poster = self.choose_poster(Some(stop), look);
+        if self.example.is_none() {
+            poster.captions = vec![Vec::new()];
+        }
+        poster.draw()
+    }
+
     /// Chooses the poster for `stop`, or else for the moment on screen. If the example was playing toward a stop, the
     /// poster shows that stop.
     pub fn choose_poster(&mut self, stop: Option<usize>, look: &Look) -> Poster {

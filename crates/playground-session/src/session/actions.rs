@@ -125,7 +125,7 @@ impl Session {
             Action::GoToLine(line) => self.go_to_line(line),
             Action::StepForward | Action::Forward => self.bench.step_forward(self.on_violation()),
             Action::StepBack | Action::Backward => self.bench.playhead.step_back(),
-            Action::SeekTo { us } => self.bench.playhead.seek_to(us),
+            Action::SeekTo { us } => self.bench.playhead.seek_to(self.within_link(us)),
             Action::GoToEvent { event } => self.bench.playhead.go_to_event(event),
             Action::NextStage => self.run_to_next_stage(),
 

@@ -6,7 +6,7 @@
 
 use std::mem;
 
-use raft_sim::{Moment, Recording, Timeline};
+use raft_sim::{Instant, Moment, Recording, Timeline};
 
 use super::first_steps::FirstSteps;
 use super::undo::UndoStack;
@@ -110,6 +110,14 @@ impl Clusters {
             self.earlier = index + 1;
         }
         self.free_distant();
+    }
+
+    /// Replays a piece of the cluster at `index`, if it has lost its checkpoints. Returns the time that it has reached
+    /// and the time of its cursor, or `None` once it is back there.
+    pub(crate) fn prepare(&mut self, index: usize) -> Option<[Instant; 2]> {
+        let Cluster { timeline, cursor, .. } = &mut self.row[index];
+        let has_arrived = timeline.moment() == *cursor || timeline.seek_in_pieces(*cursor);
+        (!has_arrived).then(|| [timeline.world().now(), cursor.at])
     }
 
     /// The home and its position.

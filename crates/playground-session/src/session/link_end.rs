@@ -31,6 +31,17 @@ impl Session {
         (is_at_limit && self.must_fit_link()) || self.place.full_at == Some(cursor)
     }
 
+    /// The time that a seek need not go beyond, because the rest would be dropped.
+    pub(super) fn within_link(&self, us: u64) -> u64 {
+        if !self.must_fit_link() {
+            us
+        } else if self.timeline().end().step >= LINK_END.step {
+            us.min(self.end_us())
+        } else {
+            us.min(LINK_END.at.0)
+        }
+    }
+
     /// Call this after the cursor has moved. Playback pauses at the end, and whatever lies beyond is dropped.
     pub(super) fn stop_at_link_end(&mut self) {
         if !self.is_at_link_end() {

@@ -49,6 +49,7 @@ pub(crate) mod playback;
 mod player;
 mod playhead;
 mod playing;
+mod preparing;
 mod questions;
 mod random_faults;
 mod reading;
@@ -68,11 +69,14 @@ mod undo;
 mod undoing;
 mod workbench;
 
-use raft_sim::{Timeline, World};
+use raft_sim::World;
 
 // The types of the commands for `Action::Do`.
 pub use raft_core::{Change, Configuration, Instant, NodeId, ReadMode, Rule, Settings};
-pub use raft_sim::{CodeError, Command, Config, DiskConfig, Links, MessageId, Moment, Recording, Zones, example_text};
+pub use raft_sim::{
+    CodeError, Command, Config, DiskConfig, Links, MessageId, Moment, Recording, Timeline, TraceWriter, Zones,
+    example_text,
+};
 
 pub use announcer::Notice;
 pub use clusters::SavedHome;
@@ -81,6 +85,7 @@ pub use example::{Solution, TOUR_STEPS, check_solution};
 pub use link_replay::{LinkReplay, Replay};
 pub use options::{OPTIONS, parse_election_timeout, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::Player;
+pub use playhead::HistoryId;
 pub use raft_scenario::Phrase;
 pub use sharing::link_problem;
 pub use speed::{
@@ -188,6 +193,10 @@ impl Session {
 
     pub fn timeline(&self) -> &Timeline {
         self.bench.timeline()
+    }
+
+    pub fn history(&self) -> HistoryId {
+        self.bench.playhead.history()
     }
 
     pub fn world(&self) -> &World {

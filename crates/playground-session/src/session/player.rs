@@ -127,7 +127,7 @@ impl Player for Session {
 
     fn copy(&self) -> Box<dyn Player> {
         let mut copy = Session::new(self.seed());
-        let mut timeline = self.timeline().clone();
+        let mut timeline = self.timeline().without_branches();
         if self.example.open().is_some_and(ActiveExample::is_at_tour_step) {
             // The tour's recording goes on to do the user's task for them, which the copy must not show.
             timeline.forget_commands_to_come();

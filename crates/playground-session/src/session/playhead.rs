@@ -37,6 +37,8 @@ use crate::director::{Brief, Director, Position};
 const LEAD_IN_US: u64 = 20_000;
 /// How far one seek may go beyond the end of the history; more would take too long.
 const SEEK_AHEAD_US_MAX: u64 = 60_000_000;
+/// After a switch to another branch, the story goes on from the fork if that is at most this many steps back.
+const RETOLD_STEPS_MAX: u64 = 10_000;
 /// The minimum length of the time slider, in cluster time.
 const SPAN_US_MIN: u64 = 1_000_000;
 /// Another branch can stretch the slider to at most this multiple of the current branch's length.
@@ -45,7 +47,7 @@ const BRANCH_ROOM_MAX: u64 = 20;
 /// Names a history for as long as it is on screen. A command, another branch and another cluster each get a new ID,
 /// which no other session has. Moving the cursor keeps it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct HistoryId(u64);
+pub struct HistoryId(u64);
 
 impl HistoryId {
     fn new() -> HistoryId {
@@ -354,10 +356,12 @@ impl Playhead {
             self.timeline.seek(moment);
         }
         self.narrator.update(&self.timeline);
-        // After a quiet period, the story's latest lines are further back. Replay a longer stretch to find them, which
-        // is fast because little happens in it.
-        if !self.narrator.covers_time(moment.at) {
-            self.timeline.seek_to(Instant(moment.at.0.saturating_sub(STORY_US)));
+        // After a quiet period, the story's latest lines are further back. Replay ever longer stretches to find them.
+        for back_us in [STORY_US / 10, STORY_US / 3, STORY_US] {
+            if self.narrator.covers_time(moment.at) {
+                break;
+            }
+            self.timeline.seek_to(Instant(moment.at.0.saturating_sub(back_us)));
             self.narrator = Narrator::new(&self.timeline);
             self.play_to_moment(moment);
         }
@@ -422,6 +426,10 @@ impl Playhead {
         self.finish_jump();
     }
 
+    pub(crate) fn prepare_branch(&mut self, index: usize, until: Instant) -> Option<Instant> {
+        self.timeline.prepare_branch(index, until)
+    }
+
     pub(crate) fn drop_branch(&mut self, index: usize) {
         self.timeline.drop_branch(index);
     }
@@ -455,7 +463,8 @@ impl Playhead {
             self.timeline.seek(divergence.min(end));
             self.narrator.forget_future(&self.timeline);
             at_divergence(&self.timeline);
-            if self.narrator.covers_cursor(&self.timeline) {
+            let is_near = end.step - self.world().steps() <= RETOLD_STEPS_MAX;
+            if is_near && self.narrator.covers_cursor(&self.timeline) {
                 self.advance_to_step(end.step);
             }
         }

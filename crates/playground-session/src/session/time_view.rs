@@ -30,6 +30,11 @@ impl TimeView {
         self.panel
     }
 
+    /// The index of the branch whose comparison is shown.
+    pub(crate) fn compared(&self) -> Option<usize> {
+        self.compared.filter(|_| self.panel == TimePanel::Branches)
+    }
+
     pub(crate) fn toggle(&mut self, panel: TimePanel) {
         self.panel = if panel == self.panel { TimePanel::Nothing } else { panel };
     }
@@ -55,7 +60,7 @@ impl TimeView {
     /// The list of branches, if it is open. A comparison replays both branches, so it is not updated during playback.
     pub(crate) fn branch_list(&mut self, playhead: &Playhead) -> Option<Branches> {
         let is_open = self.panel == TimePanel::Branches;
-        let index = if is_open { self.compared } else { None };
+        let index = self.compared();
         let is_current = |comparison: &Rc<Comparison>| {
             Some(comparison.index) == index && (playhead.is_playing() || comparison.at_us == playhead.now_us())
         };

@@ -41,7 +41,7 @@ impl Session {
     }
 
     /// One undo too many must not leave a puzzle.
-    fn previous_cluster(&self) -> Option<usize> {
+    pub(super) fn previous_cluster(&self) -> Option<usize> {
         if self.shows_attempt() && !self.bench.undo_stack.follows_attempt {
             return None;
         }

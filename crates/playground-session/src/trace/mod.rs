@@ -31,7 +31,7 @@ use raft_trace_check::{History, Skipped, State, Violation};
 
 use crate::director::{Brief, Footage};
 use crate::session::playback::Playback;
-use crate::session::{Moment, Notice, Player, Position, Recording};
+use crate::session::{Notice, Player, Position};
 use logs::SharedLogs;
 use overview::{NoteKind, Overview};
 use playground_model::example::Outline;
@@ -407,11 +407,4 @@ impl Player for Viewer {
         self.watched_layers = layers;
         false
     }
-}
-
-/// Writes the trace of a simulation up to a moment.
-pub fn write(recording: &Recording, end: Moment) -> String {
-    let mut text = String::new();
-    recording.write_trace(end, |_, lines| text += lines);
-    text
 }

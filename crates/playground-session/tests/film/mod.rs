@@ -400,7 +400,9 @@ fn the_log_table_agrees_with_the_ring_in_every_frame() {
 #[test]
 fn a_trace_is_paced_like_a_simulation() {
     let (recording, end) = at_stop("partition", 3).recorded();
-    let mut trace = crate::trace::open(&playground_session::trace::write(&recording, end)).unwrap();
+    let mut text = String::new();
+    recording.write_trace(end, |_, lines| text += lines);
+    let mut trace = crate::trace::open(&text).unwrap();
     trace.update(Action::Play);
     let viewing = watch(&mut trace, |_, _| false);
     let votes = viewing

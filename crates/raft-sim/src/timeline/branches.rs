@@ -1,12 +1,12 @@
 //! The branches of a timeline. A command in the past changes everything after it, so the old future is kept as a
 //! *branch*, which the user can return to or compare with the current one.
 //!
-//! Only the current branch has a world and checkpoints. An abandoned branch keeps its recording, so switching to it
-//! means going to the *fork*, the moment at which the two recordings diverge, and replaying from there.
+//! The latest abandoned branches keep their checkpoints, so switching to one is as fast as a seek. An older branch
+//! keeps only its recording, and must be replayed from the *fork*, the moment at which the two recordings diverge.
 
 use std::sync::Arc;
 
-use raft_core::{NodeId, Term};
+use raft_core::{Instant, NodeId, Term};
 
 use super::Timeline;
 use super::milestones::leader_after;
@@ -17,8 +17,11 @@ use crate::{Moment, Recording};
 /// little before each command would fill the list with useless branches.
 const BRANCH_US_MIN: u64 = 100_000;
 
+/// This many abandoned branches keep their checkpoints. Each can take as much memory as the current one.
+const REPLAYED_BRANCHES_MAX: usize = 3;
+
 /// A branch that was abandoned when a command in its past started a new one.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub struct Branch {
     /// The branch's number. Branches are numbered from 1 in the order in which they started.
     pub number: u64,
@@ -28,6 +31,8 @@ pub struct Branch {
     pub end: Moment,
     /// The leader at the end of the branch, and its term.
     pub leader: Option<(NodeId, Term)>,
+    /// The branch as far as it has been simulated, which a comparison can take beyond its end.
+    replayed: Option<Box<Timeline>>,
 }
 
 /// What happens to the current branch when the timeline switches to another.
@@ -57,8 +62,23 @@ impl Timeline {
             return false;
         }
         let branch = self.branches.remove(branch);
-        self.switch_to(branch.number, branch.recording, branch.end, CurrentBranch::Keep);
+        self.switch_to(branch, CurrentBranch::Keep);
         true
+    }
+
+    /// Simulates a piece of an abandoned branch, so that switching to it or comparing with it has little left to do.
+    /// Returns how far the branch has got, or `None` once that is the time `until`, or if there is no such branch.
+    pub fn prepare_branch(&mut self, branch: usize, until: Instant) -> Option<Instant> {
+        let kept = self.branches.get_mut(branch)?.replayed.take();
+        self.free_branches(REPLAYED_BRANCHES_MAX);
+        let mut replayed = kept.unwrap_or_else(|| self.at_fork_with(&self.branches[branch]));
+        let has_arrived = replayed.seek_in_pieces(Moment {
+            step: u64::MAX,
+            at: until,
+        });
+        let now = replayed.world().now();
+        self.branches[branch].replayed = Some(replayed);
+        (!has_arrived).then_some(now)
     }
 
     /// Drops an abandoned branch, given its position in [`Timeline::branches`]. The timeline drops none by itself.
@@ -83,16 +103,23 @@ impl Timeline {
         };
 
         // If an abandoned branch has this recording, resume that branch. Otherwise start a new one.
-        match self.branches.iter().position(|branch| branch.recording == recording) {
-            Some(pos) => {
-                let branch = self.branches.remove(pos);
-                self.switch_to(branch.number, recording, branch.end.max(end), current);
+        let branch = if let Some(pos) = self.branches.iter().position(|branch| branch.recording == recording) {
+            let branch = self.branches.remove(pos);
+            Branch {
+                end: branch.end.max(end),
+                ..branch
             }
-            None => {
-                self.branches_begun += 1;
-                self.switch_to(self.branches_begun, recording, end, current);
+        } else {
+            self.branches_begun += 1;
+            Branch {
+                number: self.branches_begun,
+                recording,
+                end,
+                leader: None,
+                replayed: None,
             }
-        }
+        };
+        self.switch_to(branch, current);
     }
 
     /// Whether `branch` contains the whole current history: it starts with the same commands, and neither ends nor has
@@ -109,36 +136,57 @@ impl Timeline {
         self.end <= shared_until
     }
 
-    /// Makes `recording` the current branch, with this number, and moves the cursor to `end`.
-    fn switch_to(&mut self, number: u64, recording: Recording, end: Moment, current: CurrentBranch) {
-        // Go to the fork. Recordings with the same commands share everything until the shorter history ends. A fork can
-        // be just after `end`, because a command's time is rounded up.
-        let fork = self.recording.diverges_at(&recording).unwrap_or(self.end);
-        self.seek(fork.min(end));
+    /// Makes a branch that is not in the list the current one, and moves the cursor to its end.
+    fn switch_to(&mut self, mut branch: Branch, current: CurrentBranch) {
+        let mut replayed = branch.replayed.take().unwrap_or_else(|| self.at_fork_with(&branch));
+        replayed.seek(branch.end);
+        replayed.end_at_cursor();
         if current == CurrentBranch::Keep {
             self.keep_branch();
         }
+        *self = Timeline {
+            branches: std::mem::take(&mut self.branches),
+            branch_number: branch.number,
+            branches_begun: self.branches_begun,
+            ..*replayed
+        };
+    }
 
-        // The checkpoints up to the fork are valid for both branches. Drop the rest and replay the new recording.
-        self.forget_future();
-        self.recording = Arc::new(recording);
-        self.branch_number = number;
-        self.seek(end);
+    /// A timeline of another branch that has been simulated up to the fork, and so can use this one's checkpoints.
+    fn at_fork_with(&self, branch: &Branch) -> Box<Timeline> {
+        // Recordings with the same commands share everything until the shorter history ends. A fork can be just after
+        // the branch's end, because a command's time is rounded up.
+        let fork = self.recording.diverges_at(&branch.recording).unwrap_or(self.end);
+        let mut copy = self.without_branches();
+        copy.seek(fork.min(branch.end));
+        copy.end_at_cursor();
+        copy.recording = Arc::new(branch.recording.clone());
+        Box::new(copy)
+    }
+
+    /// Frees the checkpoints of the abandoned branches, except those of the latest few.
+    pub(super) fn free_branches(&mut self, kept: usize) {
+        for branch in self.branches.iter_mut().rev().skip(kept) {
+            branch.replayed = None;
+        }
     }
 
     /// Compares an abandoned branch with the current one, at the cursor's time. Returns `None` if there is no such
     /// branch.
     #[must_use]
     pub fn difference(&self, branch: usize) -> Option<Difference> {
-        let other = &self.branches.get(branch)?.recording;
-        let fork = self.recording.diverges_at(other).unwrap_or(self.moment());
-        // Both histories are replayed from the last checkpoint that they share.
-        let shared_checkpoints = self
-            .checkpoints
-            .partition_point(|checkpoint| checkpoint.world.moment() <= fork);
-        let start = &self.checkpoints[shared_checkpoints.saturating_sub(1)];
+        let Branch {
+            recording, replayed, ..
+        } = self.branches.get(branch)?;
+        let fork = self.recording.diverges_at(recording).unwrap_or(self.moment());
         let at = self.player.world.now();
-        Some(Difference::between([self.recording(), other], start, at))
+        let shared = self.last_checkpoint(|moment| moment <= fork && moment.at <= at);
+        let latest = match replayed {
+            Some(replayed) => replayed.last_checkpoint(|moment| moment.at <= at),
+            None => shared,
+        };
+        let recordings = [self.recording(), recording];
+        Some(Difference::between(recordings, shared, [&self.player, latest], at))
     }
 
     /// Whether the history after the cursor is kept as a branch when a command changes it.
@@ -154,6 +202,8 @@ impl Timeline {
             recording: self.recording().clone(),
             end: self.end,
             leader: leader_after(&self.journal.milestones),
+            replayed: Some(Box::new(self.without_branches())),
         });
+        self.free_branches(REPLAYED_BRANCHES_MAX);
     }
 }

@@ -139,8 +139,8 @@ impl Timeline {
         decisions
     }
 
-    /// Consecutive events from some step before an event to the end of its step. They are replayed if they are no
-    /// longer in the journal.
+    /// The events from some step before an event to the end of its step. They are replayed if the journal lacks that
+    /// event.
     fn events_around(&self, id: EventId) -> Cow<'_, [Event]> {
         match find(&self.journal.events, id) {
             Some(_) => Cow::Borrowed(&self.journal.events),
@@ -155,7 +155,7 @@ impl Timeline {
             .checkpoints
             .partition_point(|checkpoint| checkpoint.world.events() < id.0);
         let mut player = match before.checked_sub(1) {
-            Some(pos) => self.checkpoints[pos].clone(),
+            Some(pos) => Replayer::clone(&self.checkpoints[pos]),
             // The event belongs to the cluster's startup, which precedes the first checkpoint.
             None => Replayer::with_observer(&self.recording, &mut events),
         };

@@ -22,10 +22,7 @@ impl Timeline {
     /// Creates a second cursor at the last checkpoint before `at`, or at the start if there is none.
     #[must_use]
     pub fn cursor_before(&self, at: Instant) -> Cursor {
-        let earlier_checkpoints = self
-            .checkpoints
-            .partition_point(|checkpoint| checkpoint.world.now() < at);
-        Cursor(self.checkpoints[earlier_checkpoints.saturating_sub(1)].clone())
+        Cursor(self.last_checkpoint(|moment| moment.at < at).clone())
     }
 
     /// Moves a second cursor forward to a time, but not beyond the end of the timeline. Calls `observe` with each event

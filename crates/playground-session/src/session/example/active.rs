@@ -124,6 +124,10 @@ impl ActiveExample {
         )
     }
 
+    pub(crate) fn recording(&self) -> &Recording {
+        &self.recording
+    }
+
     pub(crate) fn is_tour(&self) -> bool {
         self.kind == ExampleKind::Tour
     }

@@ -135,6 +135,15 @@ impl UndoStack {
         self.undone.last().map(|(name, _)| name.clone())
     }
 
+    /// The recording that undo would restore.
+    pub(crate) fn undo_target(&self, current: &Recording) -> Option<Recording> {
+        Some(self.last_change(current)?.state_before(current).recording)
+    }
+
+    pub(crate) fn redo_target(&self) -> Option<Recording> {
+        self.undone.last().map(|(_, state)| state.recording.clone())
+    }
+
     /// The state from before the last change to the current history.
     pub(crate) fn undo(&mut self, timeline: &Timeline) -> Option<State> {
         let current = timeline.recording();

@@ -1,0 +1,117 @@
+// Work on a long history runs in slices, shows its progress and can be canceled. Its speed is in `bench/`.
+
+import { readFile } from "node:fs/promises";
+
+import { ANY, t } from "../support/texts.mjs";
+import { expect, isolated, Playground } from "./playground.mjs";
+
+const END_US = 60_000_000;
+
+/** A minute of history, on a page where long work shows its progress and then waits for `resume`. */
+async function openStalling(page) {
+  const playground = await Playground.openPaused(page);
+  await playground.call("seek", 1_000_000);
+  await playground.call("crash", 2);
+  await playground.call("seek", END_US);
+  // Each slice is scheduled through a `MessagePort`, and the clock decides when progress is due.
+  await page.evaluate(() => {
+    const { postMessage } = MessagePort.prototype;
+    const { now } = Date;
+    const held = [];
+    let time = now();
+    Date.now = () => (time += 500);
+    MessagePort.prototype.postMessage = function (...args) {
+      held.push(() => postMessage.apply(this, args));
+    };
+    globalThis.resume = () => {
+      Date.now = now;
+      MessagePort.prototype.postMessage = postMessage;
+      for (const post of held) post();
+    };
+  });
+  return playground;
+}
+
+const resume = (page) => page.evaluate(() => globalThis.resume());
+const progress = (playground) => playground.host.locator(".reading");
+
+async function share(playground, item) {
+  await playground.button(t("share.share")).click();
+  await playground.host.getByRole("button", { name: t(`share.${item}`) }).click();
+}
+
+isolated("a trace has the history up to the click, although the reader goes on", async ({ page }) => {
+  const playground = await openStalling(page);
+  await share(playground, "trace");
+  await expect(progress(playground)).toContainText(t("controls.writing_trace", 0, 60));
+  await playground.shape(3).click();
+
+  const [download] = await Promise.all([page.waitForEvent("download"), resume(page)]);
+  const text = await readFile(await download.path(), "utf8");
+  expect(text.length, "the file has several parts").toBeGreaterThan(1 << 20);
+  const events = text.trimEnd().split("\n").map(JSON.parse);
+  expect(events.filter(({ event }) => event === "crash").map(({ server }) => server)).toEqual(["S2"]);
+  expect(events.at(-1).t).toBeCloseTo(60, 0);
+  await expect(progress(playground)).toHaveCount(0);
+});
+
+isolated("a canceled trace is not saved, and the cluster stays", async ({ page }) => {
+  const playground = await openStalling(page);
+  const { traceHash } = await playground.snapshot();
+  const names = [];
+  page.on("download", (download) => names.push(download.suggestedFilename()));
+  await share(playground, "trace");
+  await progress(playground).getByRole("button").click();
+  await expect(progress(playground)).toHaveCount(0);
+  await resume(page);
+
+  // Writing the script replays the same history, so the trace would have been under way in the meantime.
+  await share(playground, "edit");
+  await expect(playground.host.locator(".editor .status")).toHaveText(t("editor.works"));
+  await expect(progress(playground)).toHaveCount(0);
+  expect(names).toEqual([]);
+  expect((await playground.snapshot()).traceHash).toBe(traceHash);
+});
+
+isolated("a seek far beyond the end can be canceled, and otherwise arrives", async ({ page }) => {
+  const playground = await openStalling(page);
+  await playground.slider().press("End");
+  await expect(progress(playground)).toContainText(t("controls.simulating", ANY, 100));
+  await progress(playground).getByRole("button").click();
+  await resume(page);
+  const seconds = await playground.seconds();
+  expect(seconds).toBeGreaterThan(60);
+  expect(seconds).toBeLessThan(70);
+
+  await playground.slider().press("End");
+  await expect.poll(() => playground.seconds()).toBe(100);
+});
+
+isolated("a seek that is under way does not go on in a new cluster", async ({ page }) => {
+  const playground = await openStalling(page);
+  await playground.slider().press("End");
+  await expect(progress(playground)).toBeVisible();
+  await playground.fromMore(t("controls.new_cluster"));
+  await expect(progress(playground)).toHaveCount(0);
+  await resume(page);
+  await playground.call("pause");
+  expect((await playground.snapshot()).nowUs).toBeLessThan(END_US);
+});
+
+isolated(
+  "a figure is previewed before its script has been played, and can be saved after a cancel",
+  async ({ page }) => {
+    const playground = await openStalling(page);
+    await share(playground, "element");
+    const dialog = playground.host.locator("dialog.clip");
+    const save = dialog.getByRole("button", { name: t("clip.save_image") });
+    await expect(dialog.getByRole("status")).toContainText(t("controls.writing_script", ANY, 60));
+    await expect(save).toBeDisabled();
+    await expect.poll(() => dialog.locator("canvas").evaluate(({ width }) => width)).toBeGreaterThanOrEqual(680);
+
+    await dialog.getByRole("button", { name: t("clip.cancel") }).click();
+    await resume(page);
+    const [download] = await Promise.all([page.waitForEvent("download"), save.click()]);
+    expect(await readFile(await download.path(), "utf8")).toContain("crash S2");
+  },
+);
