@@ -10,6 +10,8 @@ use crate::ui::dom;
 
 /// Browsers round scroll offsets, so a smaller distance does not count.
 const ROUNDING_PX: f64 = 1.0;
+/// If this many columns fit, `--column-max` in `logs.css` has no effect. It allows three, and a few pixels to spare.
+const WHOLE_COLUMNS_MIN: f64 = 3.2;
 
 /// The table's measurements.
 #[derive(Clone, Copy, Default, PartialEq)]
@@ -31,8 +33,12 @@ impl Fit {
         let was_at_end = overflow_px() - left_px <= 1;
         let state_px = width_of("th.state");
         let between_px = f64::from(scroller.client_width()) - width_of(".corner") - state_px;
-        dom::set_css_number(scroller, "--state-pixels", state_px);
-        dom::set_css_number(scroller, "--between-pixels", between_px);
+        // Changing one of the scroller's properties restyles every cell, so it is done only where it has an effect.
+        let has_narrow_columns = WHOLE_COLUMNS_MIN * width_of("th.index") < between_px;
+        if !has_narrow_columns || scroller.matches("[style*=--between-pixels]").unwrap_or(false) {
+            dom::set_css_number(scroller, "--between-pixels", between_px);
+        }
+        set_for_fillers(scroller, "--state-pixels", state_px);
 
         // The widths of the columns and the filler depend on those two properties.
         let column_px = Some(width_of("th.index")).filter(|&px| px > 0.0)?;
@@ -43,7 +49,7 @@ impl Fit {
         } else {
             (between_px + ROUNDING_PX, 0.0)
         };
-        dom::set_css_number(scroller, "--slack-pixels", slack_px);
+        set_for_fillers(scroller, "--slack-pixels", slack_px);
         // The slack moves the end, and if the table was narrower in between, the browser has scrolled it back.
         let wanted_px = if was_at_end { overflow_px() } else { left_px };
         if scroller.scroll_left() < wanted_px {
@@ -54,6 +60,12 @@ impl Fit {
             columns: (room_px / column_px) as i32,
             overflow_px: overflow_px(),
         })
+    }
+}
+
+fn set_for_fillers(scroller: &Element, name: &str, value: f64) {
+    for filler in dom::find_all(scroller, ".filler") {
+        dom::set_css_number(&filler, name, value);
     }
 }
 

@@ -70,6 +70,15 @@ pub(crate) fn find(parent: &Element, selector: &str) -> Option<Element> {
     parent.query_selector(selector).ok()?
 }
 
+pub(crate) fn find_all(parent: &Element, selector: &str) -> Vec<Element> {
+    let Ok(found) = parent.query_selector_all(selector) else {
+        return Vec::new();
+    };
+    (0..found.length())
+        .filter_map(|index| found.item(index)?.dyn_into().ok())
+        .collect()
+}
+
 /// Whether the element or one of its ancestors matches the selector.
 pub(crate) fn is_inside(element: &Element, selector: &str) -> bool {
     matches!(element.closest(selector), Ok(Some(_)))

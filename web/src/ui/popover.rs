@@ -143,13 +143,8 @@ fn on_key(event: &KeyboardEvent) {
 /// Moves the focus to another visible item in a list or menu: the arrow keys go to a neighbor and wrap around, and Home
 /// and End go to the first and last item. Returns whether `key` is a navigation key.
 pub(crate) fn move_focus(list: &Element, key: &str) -> bool {
-    let Ok(found) = list.query_selector_all(ITEMS) else {
-        return false;
-    };
-    let items: Vec<Element> = (0..found.length())
-        .filter_map(|index| found.item(index)?.dyn_into::<Element>().ok())
-        .filter(|item| dom::bounds(item).width() > 0.0)
-        .collect();
+    let mut items = dom::find_all(list, ITEMS);
+    items.retain(|item| dom::bounds(item).width() > 0.0);
     let focused = dom::focused(list);
     let count = items.len();
     let current = items.iter().position(|item| Some(item) == focused.as_ref());
