@@ -11,19 +11,6 @@ import { holdChangeUntilRelease } from "./held-change.js";
 import { createPlaceholder } from "./placeholder.js";
 import { sheetsOf } from "./sheets.js";
 
-// The playground's classes that `height.css` depends on. They are copied to `data-layout`, because `:has()` would
-// restyle everything after each render.
-const SIZING_CLASSES = [
-  "article",
-  "as-figure",
-  "with-panel",
-  "has-ring",
-  "has-logs",
-  "has-sequence",
-  "has-time",
-  "has-steps",
-  "has-table-key",
-];
 // A narrower image is an icon rather than a poster.
 const POSTER_WIDTH_MIN = 320;
 
@@ -37,7 +24,6 @@ export class Shadow {
   #sizedBox = createBox("sized-box");
   /** @type {HTMLElement | undefined} */
   #placeholder;
-  #layoutObserver = new MutationObserver(() => this.#copyLayout());
 
   /**
    * @param {HTMLElement} element
@@ -112,7 +98,6 @@ export class Shadow {
   }
 
   showFallback() {
-    this.#layoutObserver.disconnect();
     delete this.#sizedBox.dataset.layout;
     this.#sizedBox.classList.remove("live", "unopened");
     this.#sizedBox.replaceChildren(this.#slot);
@@ -136,17 +121,6 @@ export class Shadow {
   prepare(mount) {
     this.#reservePosterHeight();
     this.#sizedBox.append(mount);
-    this.#layoutObserver.observe(mount, { childList: true });
-    this.#copyLayout();
-  }
-
-  /** Copies the playground's `SIZING_CLASSES` to `data-layout`, and watches them for changes. */
-  #copyLayout() {
-    const playground = this.#sizedBox.querySelector(".mount > .playground");
-    if (!playground) return;
-    this.#layoutObserver.observe(playground, { attributeFilter: ["class"] });
-    const layout = SIZING_CLASSES.filter((name) => playground.classList.contains(name)).join(" ");
-    if (this.#sizedBox.dataset.layout !== layout) this.#sizedBox.dataset.layout = layout;
   }
 
   reveal() {

@@ -33,6 +33,9 @@ impl App {
         let tab = self.tab_after(&action);
 
         self.prepare_to_leave(script, &action);
+        if action.replaces_cluster() || matches!(action, Action::Select(Selection::Failures)) {
+            self.postpone_render(ctx);
+        }
 
         // Applying the action consumes it, so classify it first.
         let plays_to_stop = matches!(

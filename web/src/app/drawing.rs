@@ -13,6 +13,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use playground_session::model::{PartSet, Scene, ServerView};
 use playground_session::picture::{Clock, Picture};
 use playground_session::view::{DrawReason, DrawScheduler};
@@ -22,7 +23,7 @@ use yew::prelude::*;
 
 use super::frames::{self, Elapsed, Frames};
 use super::reader::prefers_reduced_motion;
-use super::{App, Msg};
+use super::{App, Msg, queue};
 use crate::page::painter::Painter;
 use crate::page::state::Appearance;
 use crate::ring::ring_canvas::{CanvasMoment, RingCanvas};
@@ -30,6 +31,8 @@ use crate::ui::Tab;
 
 /// The furthest that time can move forward outside a frame without counting as a seek.
 const ROUNDING_US_MAX: u64 = 100;
+/// Long enough for the browser to draw a frame. Waiting for the frame itself would never end in a hidden tab.
+const POSTPONEMENT_MS: u32 = 17;
 
 /// The scene on screen, and the state needed to draw the next one.
 pub(super) struct Drawing {
@@ -46,6 +49,8 @@ pub(super) struct Drawing {
     pub(super) scheduler: Option<DrawScheduler>,
     pub(super) painter: Painter,
     pub(super) frames: Frames,
+    /// Nothing is rendered until this timer has fired; see [`App::postpone_render`].
+    pub(super) postponement: Option<Timeout>,
 }
 
 /// How far rendering of the latest scene has progressed.
@@ -98,6 +103,7 @@ impl Drawing {
             scheduler: (!reduced_motion).then(DrawScheduler::default),
             painter: Painter::new(ring, picture.clone(), canvas, reduced_motion),
             frames: Frames::new(ctx.link().callback(Msg::Frame)),
+            postponement: None,
             picture,
             scene,
         }
@@ -141,7 +147,10 @@ impl Drawing {
 impl App {
     /// Plays and draws one animation frame, and requests the next. Returns whether a render is needed.
     pub(super) fn on_frame(&mut self, ctx: &Context<App>, elapsed: Elapsed) -> bool {
-        self.advance_player(elapsed);
+        // A new cluster must not run before it is shown.
+        if self.drawing.postponement.is_none() {
+            self.advance_player(elapsed);
+        }
         self.drawing.painter.begin_frame(elapsed.us);
 
         // One render at a time: if every frame started a new one, none would ever finish.
@@ -155,6 +164,17 @@ impl App {
         let can_skip_frames = !self.drawing.is_rendering() && self.drawing.painter.moves_only_timers();
         self.drawing.frames.request_next(can_skip_frames);
         needs_render
+    }
+
+    /// Lets the browser draw a frame before the render. This is for the user's changes that replace most of the page,
+    /// because working them out and rendering them in one frame would freeze a slow phone.
+    pub(super) fn postpone_render(&mut self, ctx: &Context<App>) {
+        // Yew cannot hold back a render that has begun.
+        if self.root.is_led_by_user.get() && !self.drawing.is_rendering() {
+            let app = ctx.link().clone();
+            let timer = Timeout::new(POSTPONEMENT_MS, move || queue::send(&app, Msg::RenderDue));
+            self.drawing.postponement = Some(timer);
+        }
     }
 
     /// Passes the elapsed real time to the player.
@@ -273,8 +293,8 @@ impl App {
     pub(super) fn refresh_and_paint(&mut self, ctx: &Context<App>, pace: Pace) -> bool {
         let needs_render = self.refresh(ctx, pace);
         let now = self.now();
-        if needs_render {
-            return true;
+        if needs_render || self.drawing.postponement.is_some() {
+            return needs_render;
         }
         if pace == Pace::Playing {
             self.drawing.painter.paint(now);

@@ -245,6 +245,7 @@ impl App {
 
         self.appearance.next_lang = None;
         self.ui.locale.lang = lang;
+        self.postpone_render(ctx);
         // The last announcement for screen readers is in the old language.
         self.announcer.text = AttrValue::default();
         script.notify("lang", &PageLanguage::of(lang));

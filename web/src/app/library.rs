@@ -7,7 +7,7 @@
 //! - A user's scenario is a text that must first be *played*, that is, simulated in the background. This ends with
 //!   `Played`.
 //!
-//! Either way, [`open_example`] then opens the example through ordinary session actions.
+//! Either way, [`App::open_example`] then opens the example through ordinary session actions.
 
 use std::rc::Rc;
 
@@ -62,7 +62,7 @@ impl App {
             }
             examples::Msg::Resume(example, position) => {
                 self.cancel_loading();
-                open_example(ctx, example, position);
+                self.open_example(ctx, example, position);
             }
             examples::Msg::Play(Some(scenario), mut position) => {
                 position.is_from_file = std::mem::take(&mut self.examples.awaits_file);
@@ -94,7 +94,7 @@ impl App {
         }
         self.prepare_search();
         match self.examples.take_pending(self.ui.locale.lang) {
-            Some(Ok((example, position))) => open_example(ctx, example, position),
+            Some(Ok((example, position))) => self.open_example(ctx, example, position),
             Some(Err(problem)) => ctx.link().send_message(Msg::Failed(problem)),
             None => self.translate_example(ctx),
         }
@@ -165,7 +165,7 @@ impl App {
             Some(position) => {
                 // Hand the simulated history to the session, so that opening the example needs no replay.
                 self.session.get_mut().take_history(played.timeline);
-                open_example(ctx, example, position);
+                self.open_example(ctx, example, position);
             }
             None => ctx.link().send_message(Intent::Act(Action::TranslateExample(example))),
         }
@@ -208,12 +208,11 @@ impl App {
             self.session.get_mut().update(action);
         }
     }
-}
 
-/// Queues the actions that open an example.
-fn open_example(ctx: &Context<App>, example: Rc<Example>, position: Position) {
-    let actions = position.actions(example);
-    let mut messages: Vec<_> = actions.into_iter().map(Intent::Act).map(Msg::User).collect();
-    messages.push(Msg::ExampleOpened);
-    ctx.link().send_message_batch(messages);
+    fn open_example(&mut self, ctx: &Context<App>, example: Rc<Example>, position: Position) {
+        for action in position.actions(example) {
+            self.on_intent(ctx, Intent::Act(action));
+        }
+        self.due_notices.example_opened = true;
+    }
 }

@@ -38,6 +38,8 @@ pub(crate) enum Msg {
     CatchUp,
     /// The scene has been built, and its next part should be rendered.
     RenderNextPart,
+    /// A postponed render is due.
+    RenderDue,
     /// The script has changed an attribute.
     AttributeChanged(AttributeChange),
     /// Whether the requested language's texts have loaded.
@@ -61,7 +63,6 @@ pub(crate) enum Msg {
     /// The log table shows this scene, and the browser has laid it out while it was idle.
     LogsRendered(Rc<Scene>),
     Examples(examples::Msg),
-    ExampleOpened,
     /// The script has started the example or the trace over.
     Reopened,
     /// The script wants to know when the effects of its earlier calls are in the document.
@@ -157,7 +158,10 @@ impl App {
             Msg::LookChanged => {
                 if let Some(root) = self.root.element() {
                     self.fit_sequence(&root);
-                    frame::set_caption_room(&root, &self.drawing.scene, self.ui.locale);
+                    // The full page replaces no image.
+                    if !self.appearance.is_full_page {
+                        frame::set_caption_room(&root, &self.drawing.scene, self.ui.locale);
+                    }
                 }
                 return false;
             }
@@ -186,16 +190,17 @@ impl App {
             }
 
             // The remaining messages change some state, and the whole scene is then fetched and rendered.
+            Msg::RenderDue => self.drawing.postponement = None,
             Msg::RenderInWorker(worker) => self.drawing.painter.render_in_worker(worker),
             Msg::AttributeChanged(change) => self.on_attribute(ctx, change),
             Msg::TextsArrived(have_loaded) => self.on_texts_arrived(ctx, have_loaded),
-            Msg::ExampleOpened => {
-                self.due_notices.example_opened = true;
-                // The language may have changed while the example was being played.
-                self.translate_example(ctx);
-            }
             Msg::Reopened => self.panels.tab = Tab::Example,
-            Msg::Examples(msg) => self.update_examples(ctx, msg),
+            Msg::Examples(msg) => {
+                if let examples::Msg::Open(..) | examples::Msg::Play(..) | examples::Msg::Resume(..) = msg {
+                    self.root.is_led_by_user.set(false);
+                }
+                self.update_examples(ctx, msg);
+            }
             Msg::Editor(msg) => self.update_editor(ctx, msg),
             Msg::OpenFile(file) => spawn_local(files::identify(file, self.job.begin(ctx.link()))),
             Msg::ReadTrace(source) => {

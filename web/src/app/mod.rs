@@ -223,6 +223,11 @@ impl Component for App {
             self.drawing.begin_render();
             self.before_render();
         }
+        if self.drawing.postponement.is_some() {
+            // The browser's history has its new entry already.
+            self.sync_example_to_address(&ctx.props().script);
+            return false;
+        }
         needs_render
     }
 
@@ -261,6 +266,7 @@ impl Component for App {
 
     fn rendered(&mut self, ctx: &Context<App>, first: bool) {
         let Some(root) = self.root.element() else { return };
+        frame::copy_layout(&root);
         self.end_render(ctx, &root);
         // Notify only after the render, because an element that is waiting for an example becomes visible when
         // notified.

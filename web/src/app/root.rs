@@ -1,9 +1,11 @@
 //! A playground's outermost element and its listeners.
 
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use playground_text::controls;
-use web_sys::Element;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::focus_origin::FocusOrigin;
@@ -17,7 +19,11 @@ pub(super) struct Root {
     /// Tracks whether the focus last moved by Tab.
     origin: Rc<FocusOrigin>,
     long_press: Rc<LongPress>,
+    /// Whether the user has clicked or typed since the script last opened an example.
+    pub(super) is_led_by_user: Rc<Cell<bool>>,
     pub(super) message_drag: MessageDrag,
+    /// The [`Page::body_key`] of the last render.
+    body_key: RefCell<String>,
 }
 
 impl Root {
@@ -26,7 +32,9 @@ impl Root {
             node: NodeRef::default(),
             origin: Rc::default(),
             long_press: Rc::default(),
+            is_led_by_user: Rc::default(),
             message_drag,
+            body_key: RefCell::default(),
         }
     }
 
@@ -35,18 +43,37 @@ impl Root {
         self.node.cast()
     }
 
+    /// Hides the body if this render replaces it. Otherwise, removing the focused element would make Chromium lay out
+    /// the old body with the root's new classes.
+    fn hide_outdated_body(&self, page: &Page) {
+        let old_key = self.body_key.replace(page.body_key());
+        if old_key != *self.body_key.borrow()
+            && let Some(body) = self.element().and_then(|root| dom::find(&root, ":scope > .body"))
+        {
+            let _ = body
+                .unchecked_into::<HtmlElement>()
+                .style()
+                .set_property("display", "none");
+        }
+    }
+
     /// Wraps `content` in the root element. `on_key` gets each key press, and
     /// whether the focused element was reached with Tab.
     pub(super) fn view(&self, page: &Page, content: Html, on_key: impl Fn(&KeyboardEvent, bool) + 'static) -> Html {
+        self.hide_outdated_body(page);
         let Root { origin, long_press, .. } = self;
         let locale = page.ui.locale;
         let is_embedded = !page.appearance.is_full_page;
+        let is_led_by_user = Rc::clone(&self.is_led_by_user);
         let on_key_down = listener(origin, move |origin, event| {
+            is_led_by_user.set(true);
             let by_tab = origin.by_tab();
             origin.on_key(event);
             on_key(event, by_tab);
         });
-        let on_click = page.ui.on_some(|event: MouseEvent| {
+        let is_led_by_user = Rc::clone(&self.is_led_by_user);
+        let on_click = page.ui.on_some(move |event: MouseEvent| {
+            is_led_by_user.set(true);
             let button = dom::closest(&event, "[popovertarget]")?;
             button.get_attribute("popovertarget").map(Intent::OpenPopover)
         });

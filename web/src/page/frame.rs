@@ -34,6 +34,19 @@ const DEFAULT_FONT_PX: f64 = 16.0;
 const UPRIGHT_MIN_PX: (f64, f64) = (320.0, 568.0);
 const SIDEWAYS_MIN_PX: (f64, f64) = (600.0, 320.0);
 
+/// The playground's classes that `height.css` depends on.
+const SIZING_CLASSES: [&str; 9] = [
+    "article",
+    "as-figure",
+    "with-panel",
+    "has-ring",
+    "has-logs",
+    "has-sequence",
+    "has-time",
+    "has-steps",
+    "has-table-key",
+];
+
 /// Chooses the layout for the playground's current size, and updates the style sheets' custom properties.
 pub(crate) fn measure(root: &Element, scene: &Scene, is_lecture: bool) -> Frame {
     // This changes the size in CSS pixels, so it must come before measuring.
@@ -65,6 +78,21 @@ fn reserve_height(root: &Element, scene: &Scene) {
     if let Some(container) = sized_box(root) {
         set_css_number(&container, "--rows", scene.table_rows() as f64);
         let _ = container.set_attribute("data-seats", &scene.seats().to_string());
+    }
+}
+
+/// Copies the [`SIZING_CLASSES`] to `data-layout`, because `:has()` would restyle everything after each render.
+/// Call this before anything is measured, or the browser has to style the playground twice.
+pub(crate) fn copy_layout(root: &Element) {
+    let Some(container) = sized_box(root) else { return };
+    let classes = root.class_name();
+    let sizing_classes: Vec<_> = classes
+        .split(' ')
+        .filter(|name| SIZING_CLASSES.contains(name))
+        .collect();
+    let layout = sizing_classes.join(" ");
+    if container.get_attribute("data-layout").as_ref() != Some(&layout) {
+        let _ = container.set_attribute("data-layout", &layout);
     }
 }
 

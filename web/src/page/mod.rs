@@ -168,14 +168,18 @@ impl Page<'_> {
         self.panels.is_editing && self.appearance.can_edit()
     }
 
+    /// The key forces a new body when the parts or the layout change: Yew 0.23 panics if some children are added and
+    /// others removed at once.
+    pub(crate) fn body_key(&self) -> String {
+        format!("{}{:?}", article::shown_parts(self).0, self.layout())
+    }
+
     /// The playground's content. `notes` appear below the header.
     pub(crate) fn view(&self, notes: Html) -> Html {
         let show = self.appearance.show;
         let is_full_page = self.appearance.is_full_page;
         let layout = self.layout();
-        // The key forces a new body when the parts or the layout change: Yew 0.23 panics if some children are added and
-        // others removed at once.
-        let key = format!("{}{layout:?}", article::shown_parts(self).0);
+        let key = self.body_key();
         let role = if is_full_page { "main" } else { "group" };
         let label = controls::title().text(self.ui.locale);
         let body = match layout {
