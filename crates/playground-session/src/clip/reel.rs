@@ -79,7 +79,7 @@ impl Clip {
         };
         let layout = self.frame_layout(&shots, &frames, *range.end(), look, &still);
         still.size = layout.area;
-        still.clip_picture = still.picture_for(frames.iter().map(|frame| self.scene_at(frame.position)));
+        still.clip_picture = still.picture_for(frames.iter().map(|frame| self.ring_at(frame.position)));
         Ok(Reel {
             still,
             has_captions: look.has_captions,
