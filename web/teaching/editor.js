@@ -16,6 +16,7 @@ import editorTexts from "texts:editor";
 import { download } from "../element/sharing/download.js";
 import { keepOffline } from "../element/loading/offline.js";
 import { pack, parseScenarioFile } from "../element/opening/scenario.js";
+import { afterFrame } from "../element/pauses.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
 import css from "./editor.css";
@@ -121,7 +122,7 @@ export class Editor {
    * @param {string} [source] The script for what the page shows. If missing, the draft from before a reload opens.
    * @param {number} [line] The line to show, if the page does not show this script yet.
    */
-  open(lang, source, line) {
+  async open(lang, source, line) {
     const text = source && parseScenarioFile(source).text.replace(/\r\n?/g, "\n");
     // If a draft of this script was left with a mistake in it, resume that draft.
     const draft = text
@@ -130,8 +131,11 @@ export class Editor {
     if (!draft) return;
 
     this.#lang = lang;
-    this.#page.playground.showEditor(true);
     this.#loadDraft(draft);
+    await afterFrame();
+    // The user may have closed the editor.
+    if (!this.#draft) return;
+    this.#page.playground.showEditor(true);
     this.#playDraft(line);
     // The container is visible once the page has been rendered.
     if (source) requestAnimationFrame(() => this.#view.focus());
@@ -141,7 +145,7 @@ export class Editor {
   openNewFigure(lang) {
     this.#lang = lang;
     this.#beside = undefined;
-    this.open(lang, galleryScripts(this.#isChinese)[0], 1);
+    return this.open(lang, galleryScripts(this.#isChinese)[0], 1);
   }
 
   /**

@@ -54,8 +54,8 @@ export async function openEditor(instance, { example, script, isNewFigure }) {
     await afterFrame();
     if (!tools.has(box)) tools.set(box, new Editor(box, options));
     await afterFrame();
-    if (isNewFigure) tools.get(box).openNewFigure(instance.locale.lang);
-    else tools.get(box).open(instance.locale.lang, text);
+    if (isNewFigure) await tools.get(box).openNewFigure(instance.locale.lang);
+    else await tools.get(box).open(instance.locale.lang, text);
   });
 }
 
