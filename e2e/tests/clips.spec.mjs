@@ -152,6 +152,25 @@ isolated("figure 8 as a strip keeps its text, and loads as an image @firefox", a
   expect(strip.scale).toBeGreaterThan(1);
 });
 
+isolated("a strip's PNG, which is drawn in layers, looks like its SVG @firefox", async ({ page }) => {
+  const playground = await Playground.openPaused(page, "index.html#example=commit-own-term-only");
+  const { tags, shareChanged } = await playground.host.evaluate(async (element) => {
+    const svg = await element.toStrip({ show: "ring logs" });
+    const png = await createImageBitmap(await element.toStrip({ show: "ring logs", format: "png" }));
+    const whole = Object.assign(new Image(), { src: URL.createObjectURL(svg) });
+    await whole.decode();
+    const [expected, actual] = [whole, png].map((image) => {
+      const context = new OffscreenCanvas(png.width, png.height).getContext("2d");
+      context.drawImage(image, 0, 0, png.width, png.height);
+      return context.getImageData(0, 0, png.width, png.height).data;
+    });
+    const changed = actual.filter((value, nth) => Math.abs(value - expected[nth]) > 64);
+    return { tags: (await svg.text()).split("<").length, shareChanged: changed.length / actual.length };
+  });
+  expect(tags).toBeGreaterThan(1_000);
+  expect(shareChanged).toBeLessThan(0.0005);
+});
+
 isolated("the methods work through an iframe", async ({ page }) => {
   await page.route("**/host.html", (route) =>
     route.fulfill({ contentType: "text/html", body: '<iframe src="embed.html?seed=19"></iframe>' }),

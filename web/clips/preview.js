@@ -2,6 +2,7 @@
 // Playback skips frames if it falls behind.
 
 import { imageOf } from "../element/sharing/raster.js";
+import { layersOf } from "../element/sharing/svg-layers.js";
 import { html } from "../element/dom.js";
 import { afterFrame } from "../element/pauses.js";
 
@@ -27,7 +28,7 @@ export class Preview {
 
   /** @param {string} svg */
   show(svg) {
-    return this.#draw(svg, this.#replaceJob(), afterFrame).catch(this.#onError);
+    return this.#draw(layersOf(svg), this.#replaceJob(), afterFrame).catch(this.#onError);
   }
 
   /**
@@ -51,7 +52,7 @@ export class Preview {
     let frame = 0;
     let dueAt = performance.now();
     while (!signal.aborted) {
-      await this.#draw(clip.frame(frame), signal);
+      await this.#draw([clip.frame(frame)], signal);
 
       // Advance by one frame, and then past every frame whose time is already over.
       do {
@@ -65,17 +66,20 @@ export class Preview {
   }
 
   /**
-   * @param {string} svg
+   * @param {string[]} layers SVG images of the same size, from back to front.
    * @param {AbortSignal} signal
-   * @param {() => Promise<unknown>} [rest] Awaited before the browser parses the image, and before it paints it.
+   * @param {() => Promise<unknown>} [rest] Awaited before the browser parses a layer, and before it paints it.
    */
-  async #draw(svg, signal, rest) {
-    await rest?.();
-    const image = await imageOf(svg);
-    await rest?.();
-    if (signal.aborted) return;
+  async #draw(layers, signal, rest) {
+    const { canvas } = this;
     const scale = Math.min(devicePixelRatio, PIXEL_RATIO_MAX);
-    const { width, height } = Object.assign(this.canvas, { width: image.width * scale, height: image.height * scale });
-    this.canvas.getContext("2d")?.drawImage(image, 0, 0, width, height);
+    for (const [nth, layer] of layers.entries()) {
+      await rest?.();
+      const image = await imageOf(layer);
+      await rest?.();
+      if (signal.aborted) return;
+      if (nth === 0) Object.assign(canvas, { width: image.width * scale, height: image.height * scale });
+      canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+    }
   }
 }

@@ -1,6 +1,7 @@
 // Rasterizes an SVG image.
 
 import { nextTask } from "../pauses.js";
+import { layersOf } from "./svg-layers.js";
 
 // Safari refuses a canvas with more pixels than this.
 const PIXELS_MAX = 16_000_000;
@@ -48,14 +49,15 @@ export async function imageOf(svg) {
  * @returns {Promise<Blob>}
  */
 export async function pngOf(svg) {
+  const layers = [];
+  for (const layer of layersOf(svg)) {
+    await nextTask();
+    layers.push(await imageOf(layer));
+  }
   await nextTask();
-  const image = await imageOf(svg);
-  await nextTask();
-  const scale = Math.min(PNG_SCALE, Math.sqrt(PIXELS_MAX / (image.width * image.height)));
-  const canvas = Object.assign(document.createElement("canvas"), {
-    width: image.width * scale,
-    height: image.height * scale,
-  });
+  const [{ width, height }] = layers;
+  const scale = Math.min(PNG_SCALE, Math.sqrt(PIXELS_MAX / (width * height)));
+  const canvas = Object.assign(document.createElement("canvas"), { width: width * scale, height: height * scale });
   const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d", { willReadFrequently: true }));
   const bandHeight = Math.ceil(BAND_PIXELS / canvas.width);
   for (let top = 0; top < canvas.height; top += bandHeight) {
@@ -63,7 +65,7 @@ export async function pngOf(svg) {
     context.beginPath();
     context.rect(0, top, canvas.width, bandHeight);
     context.clip();
-    context.drawImage(image, 0, 0, canvas.width, canvas.height);
+    for (const layer of layers) context.drawImage(layer, 0, 0, canvas.width, canvas.height);
     context.restore();
     // Browsers put off drawing until a pixel is read.
     context.getImageData(0, top, 1, 1);
