@@ -13,6 +13,7 @@ async function openStalling(page) {
   await playground.call("seek", 1_000_000);
   await playground.call("crash", 2);
   await playground.call("seek", END_US);
+  await expect(playground.slider()).toHaveAttribute("aria-valuemax", "100000");
   // Each slice is scheduled through a `MessagePort`, and the clock decides when progress is due.
   await page.evaluate(() => {
     const { postMessage } = MessagePort.prototype;
