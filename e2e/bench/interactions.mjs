@@ -81,6 +81,8 @@ export const PAGE_TOURS = {
     await openTab(watch, t("rules.rules"));
     await openTab(watch, t("controls.first_steps"));
     await openTab(watch, t("controls.what_happened"));
+    // New lines would move the button away from under the pointer.
+    await watch.click("Pause and Play", watch.find(".play"));
     await watch.click("why?", watch.find(".story .ask"), ".details");
     await watch.press("closing the details", "Escape", without(".details"));
     await watch.click("the guarantees", watch.find(".verdict"), ".guarantees");
@@ -94,6 +96,7 @@ export const PAGE_TOURS = {
     await watch.press("opening an example", "Enter", EXAMPLE);
     await watch.click("an example's Next", watch.find("button.primary", t("examples.next")));
     await switchPictures(watch, ".picture-switch button");
+    await watch.click("a crash in an example", watch.find(".server:not(.crashed) .shape"));
     await watch.click("closing an example", watch.find(`[aria-label="${t("examples.close")}"]`), without(EXAMPLE));
   },
 
