@@ -81,18 +81,20 @@ async function recordHour(site) {
 
 /** Five servers under Random faults in real time: the cost of a frame late beside early, and the growth of memory. */
 export async function measureRandomFaults(site) {
-  const page = await openPage(site, "index.html?seed=7&speed=1");
+  const page = await openPage(site, "index.html?seed=7");
   const host = page.locator("raft-playground");
   await host.locator("header > [popovertarget=settings]").click();
   await host.getByRole("tab", { name: t("cluster.network_tab") }).click();
   await host.getByRole("switch", { name: t("cluster.random_faults") }).click();
   await page.keyboard.press("Escape");
+  await host.evaluate((element) => element.setAttribute("speed", "1"));
   const client = await page.context().newCDPSession(page);
   await client.send("Performance.enable");
 
   const sampleAt = async (seconds) => {
     const nowSeconds = () => host.evaluate((element) => element.snapshot().nowUs / 1e6);
     await pause((seconds - (await nowSeconds())) * 1_000);
+    if ((await nowSeconds()) < 0.8 * seconds) throw new Error("the cluster is not running in real time");
     const before = await readMainThreadClocks(client);
     const frames = await page.evaluate(countFrames, 10_000);
     const after = await readMainThreadClocks(client);
