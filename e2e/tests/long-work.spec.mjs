@@ -7,15 +7,21 @@ import { expect, isolated, Playground } from "./playground.mjs";
 
 const END_US = 60_000_000;
 
-/** A minute of history, on a page where long work shows its progress and then waits for `resume`. */
+/** A minute of history, on a page that is stalling. */
 async function openStalling(page) {
   const playground = await Playground.openPaused(page);
   await playground.call("seek", 1_000_000);
   await playground.call("crash", 2);
   await playground.call("seek", END_US);
   await expect(playground.slider()).toHaveAttribute("aria-valuemax", "100000");
+  await stall(page);
+  return playground;
+}
+
+/** From now on, long work shows its progress and then waits for `resume`. */
+function stall(page) {
   // Each slice is scheduled through a `MessagePort`, and the clock decides when progress is due.
-  await page.evaluate(() => {
+  return page.evaluate(() => {
     const { postMessage } = MessagePort.prototype;
     const { now } = Date;
     const held = [];
@@ -30,7 +36,12 @@ async function openStalling(page) {
       for (const post of held) post();
     };
   });
-  return playground;
+}
+
+/** Simulates enough history that replaying it takes several slices. */
+async function seekFarAhead(playground) {
+  const { nowUs } = await playground.snapshot();
+  for (const minutes of [1, 2, 3]) await playground.call("seek", nowUs + minutes * 60_000_000);
 }
 
 const resume = (page) => page.evaluate(() => globalThis.resume());
@@ -116,3 +127,44 @@ isolated(
     expect(await readFile(await download.path(), "utf8")).toContain("crash S2");
   },
 );
+
+isolated("a second redo waits for a slow one", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await playground.shape(2).click();
+  await seekFarAhead(playground);
+  await playground.shape(3).click();
+  const code = await playground.call("getState");
+  await page.keyboard.press("ControlOrMeta+z");
+  await page.keyboard.press("ControlOrMeta+z");
+
+  await stall(page);
+  await page.keyboard.press("Control+y");
+  await expect(progress(playground)).toBeVisible();
+  await page.keyboard.press("Control+y");
+  await resume(page);
+  await expect.poll(() => playground.call("getState")).toBe(code);
+});
+
+isolated("after a reload in an example, its experiment and the user's own cluster come back", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  const state = () => playground.call("getState");
+  await playground.shape(2).click();
+  await seekFarAhead(playground);
+  const own = await state();
+
+  await page.evaluate(() => (location.hash = "example=roles&step=2"));
+  await expect.poll(async () => (await playground.snapshot()).example?.step).toBe(2);
+  await playground.shape(1).click();
+  await playground.call("pause");
+  await seekFarAhead(playground);
+  const experiment = await state();
+  await page.reload();
+  await playground.ready();
+  await expect.poll(state).toBe(experiment);
+
+  await stall(page);
+  await page.goBack();
+  await expect(progress(playground)).toContainText(t("controls.simulating", ANY, 180));
+  await resume(page);
+  await expect.poll(state).toBe(own);
+});

@@ -54,6 +54,8 @@ pub struct Timeline {
     journal: Journal,
     /// The abandoned branches, in the order in which they were left.
     branches: Vec<Branch>,
+    /// A history that is in no branch, as far as [`Timeline::prepare_restore`] has simulated it.
+    restoring: Option<Box<Timeline>>,
     /// The number of the current branch.
     branch_number: u64,
     /// The number of branches ever created.
@@ -75,6 +77,7 @@ impl Timeline {
             checkpoints: vec![Arc::new(player.clone())],
             journal: Journal::starting_after(player.world.events()),
             branches: Vec::new(),
+            restoring: None,
             branch_number: 1,
             branches_begun: 1,
             recording: Arc::new(recording),
@@ -117,6 +120,7 @@ impl Timeline {
             checkpoints: kept.cloned().collect(),
             journal: self.journal.fork(),
             branches: Vec::new(),
+            restoring: None,
             ..*self
         }
     }
@@ -235,6 +239,7 @@ impl Timeline {
         self.player = Replayer::clone(&self.checkpoints[0]);
         self.journal.events = Vec::new();
         self.free_branches(0);
+        self.restoring = None;
     }
 
     /// Moves the cursor toward a moment, but simulates only a limited number of steps. Returns whether it has arrived.

@@ -2,7 +2,7 @@
 //! or canceling an errand leaves whatever is being opened alone.
 
 use js_sys::Array;
-use playground_session::session::{Action, Instant, Moment, Recording, TraceWriter};
+use playground_session::session::{Action, Instant, Moment, Recording, Session, TraceWriter};
 use playground_session::view::ScriptWriter;
 use playground_text::{Text, controls, examples};
 use web_sys::Blob;
@@ -22,6 +22,8 @@ const PIECES_AT_ONCE: usize = 8;
 pub(super) struct Errands {
     /// Simulates what an action needs. Moving time or changing the history cancels it.
     pub(super) preparation: Job,
+    /// While an undo or a redo is being prepared, the further ones that the user has asked for.
+    later_undos: Option<Vec<Action>>,
     /// This and the next work on a copy of the recording, so the user can go on in the meantime.
     pub(super) script: Job,
     trace_file: Job,
@@ -38,9 +40,18 @@ impl Errands {
 impl App {
     /// Applies an action, after any long simulation that it needs. Returns whether a render is needed.
     pub(super) fn prepare_and_act(&mut self, ctx: &Context<App>, action: Action) -> bool {
+        let is_undo = matches!(action, Action::Undo | Action::Redo);
+        if is_undo
+            && self.errands.preparation.is_running()
+            && let Some(later) = &mut self.errands.later_undos
+        {
+            later.push(action);
+            return false;
+        }
+
         let is_ignored = self.trace.borrow().is_some() || (self.appearance.is_readonly && action.changes_cluster());
         let session = self.session.get_mut();
-        if is_ignored || (0..PIECES_AT_ONCE).any(|_| session.prepare(&action).is_none()) {
+        if is_ignored || is_quick(|| session.prepare(&action)) {
             return self.on_action(ctx, action);
         }
 
@@ -49,6 +60,7 @@ impl App {
         let history = session.history();
         let scope = ctx.link().clone();
         let mut runner = self.errands.preparation.begin(&scope);
+        self.errands.later_undos = is_undo.then(Vec::new);
         spawn_local(async move {
             // Returns `None` if another history is on screen by now.
             let next_piece = || {
@@ -73,6 +85,41 @@ impl App {
         true
     }
 
+    pub(super) fn on_prepared(&mut self, ctx: &Context<App>, action: Action) {
+        let later_undos = self.errands.later_undos.take();
+        self.on_action(ctx, action);
+        for action in later_undos.into_iter().flatten() {
+            self.prepare_and_act(ctx, action);
+        }
+    }
+
+    /// Calls `prepare` until it is done. If that takes long, it goes on as the app's job, which then sends `retry`.
+    /// Returns whether it is done already.
+    pub(super) fn prepare_to_open(
+        &mut self,
+        ctx: &Context<App>,
+        prepare: impl Fn(&mut Session) -> Option<Text> + 'static,
+        retry: Msg,
+    ) -> bool {
+        if is_quick(|| prepare(self.session.get_mut())) {
+            return true;
+        }
+        self.abandon_opening(&ctx.props().script);
+        self.errands.preparation.cancel();
+        let scope = ctx.link().clone();
+        let mut runner = self.job.begin(&scope);
+        spawn_local(async move {
+            let next_piece = || prepare(&mut scope.get_component()?.session.borrow_mut());
+            while let Some(progress) = next_piece() {
+                if !runner.checkpoint(|| progress).await {
+                    return;
+                }
+            }
+            runner.finish(retry);
+        });
+        false
+    }
+
     pub(super) fn save_trace(&self, ctx: &Context<App>) {
         let (recording, end) = self.session.borrow().recorded();
         let runner = self.errands.trace_file.begin(ctx.link());
@@ -91,6 +138,11 @@ impl App {
             }
         });
     }
+}
+
+/// Prepares a few pieces, and returns whether they were all.
+fn is_quick(mut next_piece: impl FnMut() -> Option<Text>) -> bool {
+    (0..PIECES_AT_ONCE).any(|_| next_piece().is_none())
 }
 
 async fn write_trace(recording: Recording, end: Moment, mut runner: JobRunner<Msg>) {

@@ -8,6 +8,7 @@
 
 use std::rc::Rc;
 
+use playground_session::lesson::LinkTarget;
 use playground_session::model::Scene;
 use playground_session::session::{Action, Player, Session};
 use playground_text::{Text, problems};
@@ -78,6 +79,8 @@ pub(crate) enum Msg {
     Progress(job::Progress),
     /// The history that this action needs has been simulated. There is no action if that history has gone.
     Prepared(Option<Action>),
+    /// The history that this moment of a lesson needs has been simulated.
+    MomentPrepared(LinkTarget),
     TraceWritten(Blob),
     /// A script for the editor.
     ScriptWritten(String),
@@ -217,9 +220,10 @@ impl App {
             }
             Msg::Prepared(action) => {
                 if let Some(action) = action {
-                    self.on_action(ctx, action);
+                    self.on_prepared(ctx, action);
                 }
             }
+            Msg::MomentPrepared(target) => self.open_target(ctx, target),
             Msg::TraceWritten(file) => script.notify_with("trace-file", &file),
             Msg::ScriptWritten(source) => script.notify("edit", &["", &source]),
             Msg::Replayed(session, problem) => {

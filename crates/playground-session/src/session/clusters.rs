@@ -165,6 +165,11 @@ impl Cluster {
         }
     }
 
+    /// Moves the cursor without simulating anything yet.
+    pub(crate) fn at(self, cursor: Moment) -> Cluster {
+        Cluster { cursor, ..self }
+    }
+
     pub(crate) fn into_parts(mut self) -> (Timeline, UndoStack, FirstSteps) {
         if self.timeline.moment() != self.cursor {
             self.timeline.seek(self.cursor);

@@ -186,10 +186,8 @@ impl Session {
     /// Returns to where the reader left the lesson, or else to its opening. Undo brings the experiment back.
     pub(super) fn resume_lesson(&mut self) {
         let departure = self.bench.first_steps.departure.clone();
-        let left = departure.and_then(|Departure { code, instruction, .. }| {
-            let (session, _) = Session::with_code(&code).ok()?;
-            Some((session.bench, instruction))
-        });
+        let left = departure
+            .and_then(|Departure { code, instruction, .. }| Some((self.take_replayed(&code)?.bench, instruction)));
         let (bench, instruction) = left.unwrap_or_else(|| (Workbench::opening(), "".into()));
         self.bench.take_cluster_of(bench);
         self.adopt_cluster();

@@ -4,6 +4,8 @@ use playground_model::Selection;
 use raft_sim::Code;
 
 use super::example::ExampleState;
+use super::link_end::LINK_END;
+use super::workbench::Workbench;
 use super::{Action, SavedHome, Session};
 
 impl Session {
@@ -15,17 +17,20 @@ impl Session {
     /// Recovers the home from [`Session::saved_home`], after a reload or the browser's Back or Forward. An invalid code
     /// is ignored.
     pub fn restore_home(&mut self, saved: SavedHome) {
-        let Ok(Code { recording, moment, .. }) = Code::decode(&saved.code) else {
+        let Ok(code) = Code::decode(&saved.code) else {
             return;
         };
+        let Code { recording, moment, .. } = code.for_this_engine(LINK_END);
         // Prefer a cluster in memory, because a code has neither branches nor an undo history.
         let is_on_screen = self.example.open().is_none() && *self.timeline().recording() == recording;
         if let Some(index) = self.bench.clusters.find(&recording, moment) {
             self.bench.clusters.set_home(index, saved);
-        } else if !is_on_screen && let Ok((mut session, _)) = Session::with_code(&saved.code) {
+        } else if !is_on_screen {
+            // The history is replayed only if the user returns to it.
+            let mut session = Session::with_bench(Workbench::replay(recording));
             session.restore_instruction(&saved.first_steps, Default::default());
             session.bench.undo_stack.inherit();
-            self.bench.clusters.push(session.bench.into_cluster());
+            self.bench.clusters.push(session.bench.into_cluster().at(moment));
             self.make_previous_cluster_home(Some(saved));
         }
         self.bench.scenes.invalidate_all();

@@ -4,7 +4,7 @@
 //! this version of the simulator, and the later ones replay its recording.
 
 use playground_text::{Text, controls, problems};
-use raft_sim::{Code, CodeError, Conversion, Moment};
+use raft_sim::{Code, CodeError, Conversion, Instant, Moment};
 
 use super::Session;
 use super::link_end::LINK_END;
@@ -73,8 +73,14 @@ impl LinkReplay {
     }
 
     pub fn progress(&self) -> Text {
+        let [now, until] = self.times();
+        controls::replaying(now.0 / 1_000_000, until.0 / 1_000_000)
+    }
+
+    /// The time that the replay has reached, and the time at which it ends.
+    pub(super) fn times(&self) -> [Instant; 2] {
         let now_us = self.converted.as_ref().map_or(0, |(_, bench)| bench.playhead.now_us());
-        controls::replaying(now_us / 1_000_000, self.until_us / 1_000_000)
+        [now_us, self.until_us].map(Instant)
     }
 }
 

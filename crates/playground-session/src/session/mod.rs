@@ -104,6 +104,7 @@ use playground_view::{latest_kinds, lights};
 
 use example::ExampleState;
 use place::Place;
+use preparing::PreparedCode;
 use questions::Questions;
 use workbench::Workbench;
 
@@ -113,6 +114,7 @@ pub struct Session {
     example: ExampleState,
     /// The next example's history, if it has been simulated already.
     prepared_history: Option<Box<Timeline>>,
+    prepared_code: Option<Box<PreparedCode>>,
     questions: Questions,
     place: Place,
     /// Whether playback pauses at the end of each line; see `reading`.
@@ -178,6 +180,7 @@ impl Session {
             bench,
             example: ExampleState::None,
             prepared_history: None,
+            prepared_code: None,
             questions: Questions::Off,
             waits_after_lines: false,
             has_reduced_motion: false,

@@ -23,7 +23,7 @@ use playground_text::Text;
 use playground_view::explain::story::{Narrator, STORY_US};
 use playground_view::queries::past_commands;
 use raft_core::Instant;
-use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Timeline, World};
+use raft_sim::{Command, Config, Event, EventId, EventKind, Moment, Recording, Timeline, World};
 
 use super::announcer::{Announcer, LastAction, Notice};
 use super::code_sizes::CodeSizes;
@@ -428,6 +428,10 @@ impl Playhead {
 
     pub(crate) fn prepare_branch(&mut self, index: usize, until: Instant) -> Option<Instant> {
         self.timeline.prepare_branch(index, until)
+    }
+
+    pub(crate) fn prepare_restore(&mut self, recording: &Recording, end: Moment) -> Option<[Instant; 2]> {
+        self.timeline.prepare_restore(recording, end)
     }
 
     pub(crate) fn drop_branch(&mut self, index: usize) {

@@ -1,44 +1,108 @@
 //! Does an action's simulating in advance and in small pieces, so that the page stays responsive.
 //!
-//! A few actions can need up to an hour of history: a seek beyond the end, and whatever leads to a branch or a cluster
-//! that has lost its checkpoints. Preparing them changes no history, but lets a seek go further than it can at once.
+//! A few actions can need up to an hour of history: a seek beyond the end, and whatever leads to a code, or to a branch
+//! or a cluster without checkpoints. Preparing them changes no history, but lets a seek go further than it can at once.
+
+use std::rc::Rc;
 
 use playground_model::Action;
 use playground_text::{Text, controls};
-use raft_sim::{Instant, Recording};
+use raft_sim::{Code, Instant};
 
-use super::Session;
+use super::undo::State;
+use super::{LinkReplay, Session};
 
 /// How far a seek goes beyond the end of the history in one piece.
 const SEEK_PIECE_US: u64 = 500_000;
+/// This makes a piece of a code's replay as long as a piece of a branch.
+const ADVANCES_PER_PIECE: usize = 10;
 
 /// The time that a simulation has reached, and the time at which it ends. `None` if it is over.
 type Progress = Option<[Instant; 2]>;
+
+/// The history of a code that the session is about to open.
+#[derive(Debug)]
+pub(super) struct PreparedCode {
+    code: Rc<str>,
+    replay: LinkReplay,
+    /// Set once the replay is over.
+    session: Option<Session>,
+}
 
 impl Session {
     /// Simulates the next piece for an action, and describes the progress. Returns `None` once the action is quick.
     pub fn prepare(&mut self, action: &Action) -> Option<Text> {
         let undo_stack = &self.bench.undo_stack;
-        let [now, until] = match *action {
+        let progress = match *action {
             Action::SeekTo { us } => self.prepare_seek(self.within_link(us)),
             // The reader can compare at any time of the current branch.
             Action::Compare(Some(index)) => self.prepare_branch(index, self.timeline().end().at),
             Action::SwitchBranch(index) => self.prepare_switch(index),
             Action::CycleBranches => self.prepare_switch(0),
             Action::Undo => {
-                let recording = undo_stack.undo_target(self.timeline().recording());
-                self.prepare_return(recording, self.previous_cluster())
+                let state = undo_stack.undo_target(self.timeline().recording());
+                self.prepare_return(state, self.previous_cluster())
             }
             Action::Redo => self.prepare_return(undo_stack.redo_target(), self.bench.clusters.next()),
             Action::CloseExample => self.prepare_return(None, self.bench.clusters.home().map(|(index, _)| index)),
             Action::ReturnToExample | Action::GoToStop(_) | Action::GoToMoment(_) => {
                 let recording = self.example.open()?.recording();
                 let has_left = recording != self.timeline().recording();
-                self.prepare_return(has_left.then(|| recording.clone()), None)
+                let mut branches = self.timeline().branches().iter();
+                self.prepare_switch(branches.rposition(|branch| has_left && branch.recording == *recording)?)
+            }
+            Action::ResumeFirstSteps => {
+                let code = Rc::clone(&self.bench.first_steps.departure.as_ref()?.code);
+                self.prepare_replay(&code)
             }
             _ => None,
-        }?;
-        Some(controls::simulating(now.0 / 1_000_000, until.0 / 1_000_000))
+        };
+        progress.map(describe)
+    }
+
+    /// Like [`Session::prepare`], for [`Session::return_to`].
+    pub fn prepare_return_to(&mut self, code: &str) -> Option<Text> {
+        let Code { recording, moment, .. } = Code::decode(code).ok()?;
+        let index = self.bench.clusters.find(&recording, moment)?;
+        self.bench.clusters.prepare(index).map(describe)
+    }
+
+    /// Like [`Session::prepare`], for [`Session::leave_example_for`].
+    pub fn prepare_experiment(&mut self, code: &str) -> Option<Text> {
+        // Once a replay has begun, the code need not be decoded for every piece.
+        let is_replaying = self
+            .prepared_code
+            .as_ref()
+            .is_some_and(|prepared| *prepared.code == *code);
+        let progress = if !is_replaying && let Some(index) = self.experiment_in_memory(code) {
+            self.bench.clusters.prepare(index)
+        } else {
+            self.prepare_replay(code)
+        };
+        progress.map(describe)
+    }
+
+    /// A session that has replayed a code, unless the code is invalid.
+    pub(super) fn take_replayed(&mut self, code: &str) -> Option<Session> {
+        while self.prepare_replay(code).is_some() {}
+        self.prepared_code.take()?.session
+    }
+
+    fn prepare_replay(&mut self, code: &str) -> Progress {
+        self.prepared_code.take_if(|prepared| *prepared.code != *code);
+        let prepared = match &mut self.prepared_code {
+            Some(prepared) => prepared,
+            none => none.insert(Box::new(PreparedCode {
+                code: code.into(),
+                replay: LinkReplay::new(code).ok()?,
+                session: None,
+            })),
+        };
+        if prepared.session.is_none() {
+            let replayed = (0..ADVANCES_PER_PIECE).find_map(|_| prepared.replay.advance());
+            prepared.session = replayed.map(|(session, _)| session);
+        }
+        prepared.session.is_none().then(|| prepared.replay.times())
     }
 
     fn prepare_seek(&mut self, until_us: u64) -> Progress {
@@ -55,14 +119,12 @@ impl Session {
         (self.end_us() >= us).then_some([Instant(us), Instant(until_us)])
     }
 
-    /// Prepares the branch with this recording if there is one to restore, or else the cluster at this position.
-    fn prepare_return(&mut self, recording: Option<Recording>, cluster: Option<usize>) -> Progress {
-        let Some(recording) = recording else {
-            return self.bench.clusters.prepare(cluster?);
-        };
-        let mut branches = self.timeline().branches().iter();
-        let index = branches.position(|branch| branch.recording == recording)?;
-        self.prepare_switch(index)
+    /// Prepares the state if there is one to restore, or else the cluster at this position.
+    fn prepare_return(&mut self, state: Option<State>, cluster: Option<usize>) -> Progress {
+        match state {
+            Some(State { recording, end, .. }) => self.bench.playhead.prepare_restore(&recording, end),
+            None => self.bench.clusters.prepare(cluster?),
+        }
     }
 
     fn prepare_switch(&mut self, index: usize) -> Progress {
@@ -74,8 +136,15 @@ impl Session {
     }
 }
 
+fn describe([now, until]: [Instant; 2]) -> Text {
+    controls::simulating(now.0 / 1_000_000, until.0 / 1_000_000)
+}
+
 #[cfg(test)]
 mod tests {
+    use playground_text::Lang;
+    use playground_view::library;
+
     use super::*;
 
     const LONG_US: u64 = 50_000_000;
@@ -133,6 +202,71 @@ mod tests {
         let actions = [vec![Action::Undo; 8], vec![Action::Redo; 8]].concat();
         let sliced = are_sliced(with_long_branches, &actions);
         assert!(!sliced[0] && sliced.contains(&true), "{sliced:?}");
+    }
+
+    #[test]
+    fn redo_replays_a_history_that_no_branch_has_kept() {
+        let start = || {
+            let mut session = Session::new(7);
+            for action in [Action::WriteNext, Action::SeekTo { us: LONG_US }, Action::WriteNext] {
+                session.update(action);
+            }
+            session
+        };
+        let sliced = are_sliced(start, &[Action::Undo, Action::Undo, Action::Redo, Action::Redo]);
+        assert_eq!(sliced, [false, false, true, false]);
+    }
+
+    #[test]
+    fn resuming_the_first_steps_replays_their_history() {
+        let start = || {
+            let mut session = with_long_branches();
+            session.update(Action::ToggleRandomFaults);
+            session
+        };
+        assert_eq!(are_sliced(start, &[Action::ResumeFirstSteps]), [true]);
+    }
+
+    fn in_example(mut session: Session) -> Session {
+        let example = library(Lang::En).find("roles").unwrap();
+        session.update(Action::OpenExample { example, stop: 0 });
+        session
+    }
+
+    #[test]
+    fn a_reloaded_home_is_replayed_only_when_the_example_closes() {
+        let own = with_long_branches();
+        let (code, hash) = (own.code(), own.trace_hash());
+        let mut reloaded = in_example(Session::new(1));
+        reloaded.restore_home(in_example(own).saved_home().unwrap());
+        assert!(std::iter::from_fn(|| reloaded.prepare(&Action::CloseExample)).count() > 1);
+        reloaded.update(Action::CloseExample);
+        assert_eq!((reloaded.code(), reloaded.trace_hash()), (code, hash));
+    }
+
+    #[test]
+    fn going_back_replays_a_distant_cluster() {
+        let mut session = with_long_branches();
+        let code = session.code();
+        (0..12).for_each(|seed| session.update(Action::Reset { seed }));
+        assert!(std::iter::from_fn(|| session.prepare_return_to(&code)).count() > 1);
+        assert!(session.return_to(&code));
+        assert_eq!((session.code(), session.scene().branches), (code, 4));
+    }
+
+    #[test]
+    fn an_experiment_stays_prepared_while_its_example_opens() {
+        let mut before = in_example(Session::new(1));
+        before.update(Action::Toggle { server: 1 });
+        before.update(Action::SeekTo { us: LONG_US });
+        let code = before.code();
+
+        let mut reloaded = Session::new(1);
+        assert!(std::iter::from_fn(|| reloaded.prepare_experiment(&code)).count() > 1);
+        let mut reloaded = in_example(reloaded);
+        assert_eq!(reloaded.prepare_experiment(&code), None);
+        reloaded.leave_example_for(&code);
+        assert_eq!(reloaded.code(), code);
     }
 
     #[test]

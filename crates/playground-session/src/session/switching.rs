@@ -64,21 +64,25 @@ impl Session {
 
     /// Shows the history in a code as if the user had branched off the open example. An invalid code is ignored.
     pub fn leave_example_for(&mut self, code: &str) {
-        let Ok(Code { recording, moment, .. }) = Code::decode(code) else {
-            return;
-        };
-        // After the browser's Back and Forward, that cluster is still in memory with its branches.
-        if let Some(index) = self.bench.clusters.find(&recording, moment)
-            && self.bench.clusters.home().is_none_or(|(home, _)| home < index)
-        {
+        if let Some(index) = self.experiment_in_memory(code) {
             self.bench.go_to_cluster(index);
-        } else if let Ok((mut session, _)) = Session::with_code(code) {
+        } else if let Some(mut session) = self.take_replayed(code) {
             session.example = std::mem::take(&mut self.example);
             self.take_over(session);
+        } else {
+            return;
         }
         self.example.forget_closed();
         self.in_example(|open, bench| open.recover_bookmark(bench.timeline()));
         self.update(Action::Pause);
+    }
+
+    /// After the browser's Back and Forward, an experiment is still among the other clusters, with its branches.
+    pub(super) fn experiment_in_memory(&self, code: &str) -> Option<usize> {
+        let Code { recording, moment, .. } = Code::decode(code).ok()?;
+        let clusters = &self.bench.clusters;
+        let index = clusters.find(&recording, moment)?;
+        clusters.home().is_none_or(|(home, _)| home < index).then_some(index)
     }
 
     /// Replaces a new cluster's history with its opening, if it has one.

@@ -71,7 +71,8 @@ impl Timeline {
     pub fn prepare_branch(&mut self, branch: usize, until: Instant) -> Option<Instant> {
         let kept = self.branches.get_mut(branch)?.replayed.take();
         self.free_branches(REPLAYED_BRANCHES_MAX);
-        let mut replayed = kept.unwrap_or_else(|| self.at_fork_with(&self.branches[branch]));
+        let Branch { recording, end, .. } = &self.branches[branch];
+        let mut replayed = kept.unwrap_or_else(|| self.at_fork_with(recording, *end));
         let has_arrived = replayed.seek_in_pieces(Moment {
             step: u64::MAX,
             at: until,
@@ -79,6 +80,21 @@ impl Timeline {
         let now = replayed.world().now();
         self.branches[branch].replayed = Some(replayed);
         (!has_arrived).then_some(now)
+    }
+
+    /// Simulates a piece of what [`Timeline::restore`] needs for the same arguments. Returns how far it has got and
+    /// how far it has to go, or `None` once little is left to do.
+    pub fn prepare_restore(&mut self, recording: &Recording, end: Moment) -> Option<[Instant; 2]> {
+        if let Some(pos) = self.position_of(recording) {
+            let until = self.branches[pos].end.max(end).at;
+            return Some([self.prepare_branch(pos, until)?, until]);
+        }
+        let kept = self.take_restoring(recording);
+        let mut replayed = kept.unwrap_or_else(|| self.at_fork_with(recording, end));
+        let has_arrived = replayed.seek_in_pieces(end);
+        let now = replayed.world().now();
+        self.restoring = Some(replayed);
+        (!has_arrived).then_some([now, end.at])
     }
 
     /// Drops an abandoned branch, given its position in [`Timeline::branches`]. The timeline drops none by itself.
@@ -103,7 +119,7 @@ impl Timeline {
         };
 
         // If an abandoned branch has this recording, resume that branch. Otherwise start a new one.
-        let branch = if let Some(pos) = self.branches.iter().position(|branch| branch.recording == recording) {
+        let branch = if let Some(pos) = self.position_of(&recording) {
             let branch = self.branches.remove(pos);
             Branch {
                 end: branch.end.max(end),
@@ -113,13 +129,23 @@ impl Timeline {
             self.branches_begun += 1;
             Branch {
                 number: self.branches_begun,
+                replayed: self.take_restoring(&recording),
                 recording,
                 end,
                 leader: None,
-                replayed: None,
             }
         };
         self.switch_to(branch, current);
+    }
+
+    fn position_of(&self, recording: &Recording) -> Option<usize> {
+        self.branches.iter().position(|branch| branch.recording == *recording)
+    }
+
+    fn take_restoring(&mut self, recording: &Recording) -> Option<Box<Timeline>> {
+        self.restoring
+            .take()
+            .filter(|replayed| replayed.recording() == recording)
     }
 
     /// Whether `branch` contains the whole current history: it starts with the same commands, and neither ends nor has
@@ -138,7 +164,10 @@ impl Timeline {
 
     /// Makes a branch that is not in the list the current one, and moves the cursor to its end.
     fn switch_to(&mut self, mut branch: Branch, current: CurrentBranch) {
-        let mut replayed = branch.replayed.take().unwrap_or_else(|| self.at_fork_with(&branch));
+        let mut replayed = branch
+            .replayed
+            .take()
+            .unwrap_or_else(|| self.at_fork_with(&branch.recording, branch.end));
         replayed.seek(branch.end);
         replayed.end_at_cursor();
         if current == CurrentBranch::Keep {
@@ -153,14 +182,14 @@ impl Timeline {
     }
 
     /// A timeline of another branch that has been simulated up to the fork, and so can use this one's checkpoints.
-    fn at_fork_with(&self, branch: &Branch) -> Box<Timeline> {
+    fn at_fork_with(&self, recording: &Recording, end: Moment) -> Box<Timeline> {
         // Recordings with the same commands share everything until the shorter history ends. A fork can be just after
         // the branch's end, because a command's time is rounded up.
-        let fork = self.recording.diverges_at(&branch.recording).unwrap_or(self.end);
+        let fork = self.recording.diverges_at(recording).unwrap_or(self.end);
         let mut copy = self.without_branches();
-        copy.seek(fork.min(branch.end));
+        copy.seek(fork.min(end));
         copy.end_at_cursor();
-        copy.recording = Arc::new(branch.recording.clone());
+        copy.recording = Arc::new(recording.clone());
         Box::new(copy)
     }
 

@@ -49,7 +49,7 @@ struct Change {
 }
 
 /// A history of the cluster, and a place in it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct State {
     pub(crate) recording: Recording,
     pub(crate) end: Moment,
@@ -135,13 +135,13 @@ impl UndoStack {
         self.undone.last().map(|(name, _)| name.clone())
     }
 
-    /// The recording that undo would restore.
-    pub(crate) fn undo_target(&self, current: &Recording) -> Option<Recording> {
-        Some(self.last_change(current)?.state_before(current).recording)
+    /// The state that undo would restore.
+    pub(crate) fn undo_target(&self, current: &Recording) -> Option<State> {
+        Some(self.last_change(current)?.state_before(current))
     }
 
-    pub(crate) fn redo_target(&self) -> Option<Recording> {
-        self.undone.last().map(|(_, state)| state.recording.clone())
+    pub(crate) fn redo_target(&self) -> Option<State> {
+        self.undone.last().map(|(_, state)| state.clone())
     }
 
     /// The state from before the last change to the current history.
