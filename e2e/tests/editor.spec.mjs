@@ -308,3 +308,14 @@ test("after one visit the editor works offline, and two tabs keep both versions 
   await typeIn(page, " first tab");
   expect(await page.evaluate(() => localStorage.getItem("raft-playground-drafts"))).toContain("# shared second tab");
 });
+
+test("on a phone, an example that is shown as a figure can be edited", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const playground = await Playground.open(page, "index.html#example=split-vote");
+  await expect(playground.host.locator(".as-figure")).toBeVisible();
+  await playground.fromMenu(t("share.share"));
+  await playground.host.getByRole("button", { name: t("share.edit") }).click();
+  const { text, status } = locateEditorParts(playground);
+  await expect(status).toHaveText(t("editor.works"));
+  await expect(text).toBeVisible();
+});

@@ -174,6 +174,8 @@ export class Playground {
   recolor(): void;
   openLesson(link: string): void;
   openClass(): void;
+  /** Leaves the layout in which a phone shows an example, if it is on screen. */
+  leaveFigure(): void;
   showEditor(isShown: boolean): void;
   /**
    * Plays a draft and sends the `played` notice. If a line is given, the draft opens at that line as the example `id`.

@@ -41,6 +41,12 @@ export function editorOf({ mount }) {
  * @param {{ example?: string, script?: string, isNewFigure?: boolean }} what
  */
 export async function openEditor(instance, { example, script, isNewFigure }) {
+  // A phone shows an example as a figure, which has no box for the editor.
+  if (!instance.mount?.querySelector(".editor")) {
+    await afterFrame();
+    instance.playground?.leaveFigure();
+    await afterFrame();
+  }
   await withTool(instance, ".editor", async (box, playground) => {
     const [{ Editor }, web, text] = await Promise.all([
       loadScript("editor.js"),

@@ -51,6 +51,8 @@ pub(crate) struct Draft {
 }
 
 pub(crate) enum Msg {
+    /// The editor is about to open, and needs the whole layout.
+    LeaveFigure,
     /// Opens or closes the editor.
     Show(bool),
     /// Plays a draft. If a line is given, the draft then replaces the cluster and opens at that line's moment.
@@ -122,6 +124,8 @@ impl App {
         let script = &ctx.props().script;
         let lang = self.ui.locale.lang;
         match msg {
+            // Only the example's own tab is shown as a figure.
+            Msg::LeaveFigure => self.panels.tab = Tab::Story,
             Msg::Show(is_shown) => {
                 self.editor = Editor::default();
                 self.panels.is_editing = is_shown;

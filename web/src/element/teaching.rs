@@ -22,6 +22,12 @@ impl Playground {
         self.send(Msg::User(Intent::OpenClass));
     }
 
+    /// Brings back the whole layout, if a phone is showing an example as a figure.
+    #[wasm_bindgen(js_name = leaveFigure)]
+    pub fn leave_figure(&self) {
+        self.send(Msg::Editor(editor::Msg::LeaveFigure));
+    }
+
     /// Adds or removes the editor's space in the layout.
     #[wasm_bindgen(js_name = showEditor)]
     pub fn show_editor(&self, is_shown: bool) {
