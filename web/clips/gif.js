@@ -4,6 +4,8 @@
 
 import { GIFEncoder, nearestColorIndex, quantize } from "gifenc/dist/gifenc.esm.js";
 
+import { nextTask } from "../element/pauses.js";
+
 // The palette's last entry means "same as in the previous frame".
 const UNCHANGED = 255;
 // GIF's disposal method that leaves a frame in place, so that it shows through the next one.
@@ -12,6 +14,8 @@ const DO_NOT_DISPOSE = 1;
 const SAMPLES = 12;
 // This many of the most common colors are kept exactly: backgrounds, fills and text. The rest are blends at the edges.
 const EXACT_COLORS = 40;
+// The palette is made from this many of the most common blends. Rarer ones would slow the quantizer down quadratically.
+const BLENDS_MAX = 4_000;
 // A blend is not repainted if no channel would change by more than this.
 const TOLERANCE = 8;
 
@@ -40,7 +44,7 @@ export async function encode({ width, height, delays }, pixelsOf, { signal, onPr
   /** @type {Map<number, number>} */
   const counts = new Map();
   for (const frame of samples) countColors(await renderFrame(frame), counts);
-  const palette = buildPalette(counts);
+  const palette = await buildPalette(counts);
 
   const gif = GIFEncoder();
   const diffFrame = createFrameDiffer(palette, width * height);
@@ -124,16 +128,18 @@ const colorDistance = (one, other) =>
   Math.max(Math.abs(one[0] - other[0]), Math.abs(one[1] - other[1]), Math.abs(one[2] - other[2]));
 
 /**
- * The most common colors unchanged, followed by a quantization of all the others.
+ * The most common colors unchanged, followed by a quantization of the blends.
  * @param {Map<number, number>} counts How often each color occurs.
  */
-function buildPalette(counts) {
+async function buildPalette(counts) {
+  await nextTask();
   const colors = [...counts].sort(([, one], [, other]) => other - one);
   // A wrong tint is noticeable in an area, such as a fading halo, but hardly in the few pixels of an edge. So the
   // quantizer sees each color repeated, by the square root of its count.
   const weighted = colors
-    .slice(EXACT_COLORS)
+    .slice(EXACT_COLORS, EXACT_COLORS + BLENDS_MAX)
     .flatMap(([color, count]) => Array(Math.ceil(Math.sqrt(count))).fill(color));
+  await nextTask();
   const blends = weighted.length
     ? quantize(new Uint8Array(Uint32Array.from(weighted).buffer), UNCHANGED - EXACT_COLORS)
     : [];
