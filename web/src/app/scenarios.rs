@@ -41,7 +41,10 @@ pub(super) async fn run(
             return Ok(None);
         }
     }
+    let progress = scenario_run.progress();
     let mut played = scenario_run.finish(lang)?;
     played.example.id = id;
-    Ok(Some(Box::new(played)))
+    // Finishing and opening the example are both slow.
+    let is_wanted = runner.checkpoint(|| progress).await;
+    Ok(is_wanted.then(|| Box::new(played)))
 }
