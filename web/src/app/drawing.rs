@@ -113,6 +113,11 @@ impl Drawing {
         matches!(self.phase, Phase::Rendering(_))
     }
 
+    pub(super) fn postpone(&mut self, ctx: &Context<App>) {
+        let app = ctx.link().clone();
+        self.postponement = Some(Timeout::new(POSTPONEMENT_MS, move || queue::send(&app, Msg::RenderDue)));
+    }
+
     /// Whether reaching `us` took a seek. Commands round the time up slightly, which doesn't count as one.
     pub(super) fn has_jumped_to(&self, us: u64) -> bool {
         let Some(last_us) = self.ran_to_us.get() else {
@@ -169,12 +174,14 @@ impl App {
     /// Lets the browser draw a frame before the render. This is for the user's changes that replace most of the page,
     /// because working them out and rendering them in one frame would freeze a slow phone.
     pub(super) fn postpone_render(&mut self, ctx: &Context<App>) {
-        // Yew cannot hold back a render that has begun.
-        if self.root.is_led_by_user.get() && !self.drawing.is_rendering() {
-            let app = ctx.link().clone();
-            let timer = Timeout::new(POSTPONEMENT_MS, move || queue::send(&app, Msg::RenderDue));
-            self.drawing.postponement = Some(timer);
+        if self.may_postpone_render() {
+            self.drawing.postpone(ctx);
         }
+    }
+
+    /// Yew cannot hold back a render that has begun, so ask this before fetching the new scene.
+    pub(super) fn may_postpone_render(&self) -> bool {
+        self.root.is_led_by_user.get() && !self.drawing.is_rendering()
     }
 
     /// Passes the elapsed real time to the player.

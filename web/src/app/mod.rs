@@ -215,7 +215,12 @@ impl Component for App {
     }
 
     fn update(&mut self, ctx: &Context<App>, msg: Msg) -> bool {
+        let may_postpone = matches!(msg, Msg::User(_) | Msg::Prepared(_)) && self.may_postpone_render();
+        let old_composition = may_postpone.then(|| self.page(ctx).composition());
         let needs_render = self.handle_message(ctx, msg);
+        if old_composition.is_some_and(|old| old != self.page(ctx).composition()) {
+            self.drawing.postpone(ctx);
+        }
         if !self.is_loading() {
             self.loading_visit = None;
         }
@@ -233,26 +238,7 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<App>) -> Html {
         translation::before_render();
-        let lang = self.ui.locale.lang;
-        let now_us = self.now().us;
-        let page = Page {
-            ui: &self.ui,
-            scene: &self.drawing.scene,
-            servers: &self.drawing.servers,
-            picture: &self.drawing.picture,
-            now_us,
-            seed: self.session.borrow().seed(),
-            awaits_play: self.awaits_play,
-            has_acted: self.reader.get().has_acted,
-            invitation: self.invitation,
-            appearance: self.appearance,
-            panels: &self.panels,
-            partitioning: self.partitioning,
-            library: self.examples.library(lang),
-            has_library_failed: self.examples.state == Loading::Failed,
-            progress: self.job.progress().or_else(|| self.errands.shown()?.progress()),
-            version: &ctx.props().options.version,
-        };
+        let page = self.page(ctx);
         let content = html! {
             <>
                 { page.view(self.view_alerts()) }
@@ -304,6 +290,29 @@ impl Component for App {
 }
 
 impl App {
+    fn page<'a>(&'a self, ctx: &'a Context<App>) -> Page<'a> {
+        let lang = self.ui.locale.lang;
+        let now_us = self.now().us;
+        Page {
+            ui: &self.ui,
+            scene: &self.drawing.scene,
+            servers: &self.drawing.servers,
+            picture: &self.drawing.picture,
+            now_us,
+            seed: self.session.borrow().seed(),
+            awaits_play: self.awaits_play,
+            has_acted: self.reader.get().has_acted,
+            invitation: self.invitation,
+            appearance: self.appearance,
+            panels: &self.panels,
+            partitioning: self.partitioning,
+            library: self.examples.library(lang),
+            has_library_failed: self.examples.state == Loading::Failed,
+            progress: self.job.progress().or_else(|| self.errands.shown()?.progress()),
+            version: &ctx.props().options.version,
+        }
+    }
+
     /// Measures the playground, starts the listeners that need its element and tells the script that it is shown.
     fn after_first_render(&mut self, ctx: &Context<App>, root: &Element) {
         frame::measure(root, &self.drawing.scene, self.appearance.is_lecture);

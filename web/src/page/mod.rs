@@ -55,6 +55,15 @@ enum Layout {
     Article,
 }
 
+#[derive(PartialEq)]
+pub(crate) struct Composition {
+    body_key: String,
+    main_picture: PictureKind,
+    has_example: bool,
+    shows_logs: bool,
+    shows_sequence: bool,
+}
+
 /// Everything that one render shows.
 pub(crate) struct Page<'a> {
     pub(crate) ui: &'a Ui,
@@ -172,6 +181,17 @@ impl Page<'_> {
     /// others removed at once.
     pub(crate) fn body_key(&self) -> String {
         format!("{}{:?}", article::shown_parts(self).0, self.layout())
+    }
+
+    /// The layout and the pictures in it. Rendering and laying out other ones is slow.
+    pub(crate) fn composition(&self) -> Composition {
+        Composition {
+            body_key: self.body_key(),
+            main_picture: self.appearance.main_picture(),
+            has_example: self.scene.example.is_some(),
+            shows_logs: self.shows_logs() || self.tab() == Tab::Logs,
+            shows_sequence: self.appearance.shows_sequence(self.tab()),
+        }
     }
 
     /// The playground's content. `notes` appear below the header.
