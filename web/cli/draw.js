@@ -101,9 +101,9 @@ async function drawScript(script, name, output, flags) {
     if (failure) throw new Error(failure);
     const choice = hasChoice || shownStep === undefined ? flags : image.choiceOf(shownStep);
     const job = { name, width, isStepNamed: image.outline.asked !== null && !image.asksForClip };
-    if (format !== "gif") return await stillDrawing(image.draw(choice, flags.storedName), format, job);
+    if (format !== "gif") return await stillDrawing(await image.draw(choice, flags.storedName), format, job);
     if (image.outline.show === "sequence") warn(words("clip_of_sequence"));
-    return await clipDrawing(image.reel({ step: flags.step, width }), job);
+    return await clipDrawing(await image.reel({ step: flags.step, width }), job);
   } catch (reason) {
     // After a crash, any further call would fail and hide the cause.
     hasCrashed = reason instanceof WebAssembly.RuntimeError;
@@ -114,7 +114,7 @@ async function drawScript(script, name, output, flags) {
   }
 }
 
-/** @type {(drawn: ReturnType<ScriptImage["draw"]>, format: "svg" | "png", job: Job) => Promise<Drawing>} */
+/** @type {(drawn: Awaited<ReturnType<ScriptImage["draw"]>>, format: "svg" | "png", job: Job) => Promise<Drawing>} */
 async function stillDrawing({ svg, picture, alternative, step }, format, { name, width, isStepNamed }) {
   if (format === "png") {
     const stamp = await stampOf([picture, String(width ?? "")]);

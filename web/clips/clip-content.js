@@ -8,14 +8,14 @@ import { ImagesBlocked } from "../element/sharing/raster.js";
 import { wordsOf } from "../element/words.js";
 import { button, html } from "../element/dom.js";
 import { afterFrame } from "../element/pauses.js";
-import { drawGIF, planFrames, stillFile } from "./files.js";
+import { drawGIF, stillFile } from "./files.js";
 import { Choices } from "./form.js";
 import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";
 import { Preview } from "./preview.js";
-import { kilobytes, secondsAndFrames } from "./reel.js";
+import { kilobytes, planFrames, secondsAndFrames } from "./reel.js";
 
 /** @typedef {import("./clip.js").Subject} Subject */
-/** @typedef {import("./files.js").Frames | string} Content A clip's frames, or a strip's SVG. */
+/** @typedef {import("./reel.js").Frames | string} Content A clip's frames, or a strip's SVG. */
 
 /** Lives from the dialog's opening to its closing. */
 export class ClipContent {
@@ -40,6 +40,8 @@ export class ClipContent {
   #savedName = "";
   /** @type {AbortController | undefined} */
   #saving;
+  /** @type {AbortController | undefined} */
+  #drawing;
 
   /**
    * @param {HTMLDialogElement} dialog
@@ -82,6 +84,7 @@ export class ClipContent {
   close() {
     this.#isClosed = true;
     this.#saving?.abort();
+    this.#drawing?.abort();
     this.#preview.stop();
     this.#subject.clip.free();
   }
@@ -90,24 +93,31 @@ export class ClipContent {
   #update() {
     this.#preview.stop();
     this.#preview.canvas.ariaBusy = "true";
-    /** @type {Promise<Content | undefined>} */
-    const content = afterFrame().then(() => (content === this.#content && !this.#isClosed ? this.#draw() : undefined));
-    this.#content = content;
+    this.#drawing?.abort();
+    this.#drawing = new AbortController();
+    this.#content = this.#draw(this.#drawing.signal);
     this.#showPreview();
   }
 
-  #draw() {
+  /** @param {AbortSignal} signal */
+  async #draw(signal) {
+    await afterFrame();
+    if (signal.aborted) return undefined;
     const { clip, kind } = this.#subject;
     const options = this.#choices.options();
-    this.#preview.canvas.ariaBusy = null;
+    const watcher = { signal, onProgress: (/** @type {string} */ progress) => this.#showStatus(progress) };
     try {
-      const content = kind === "strip" ? clip.strip(options) : planFrames(clip, options);
+      const content = await (kind === "strip" ? clip.strip(options, watcher) : planFrames(clip, options, watcher));
+      signal.throwIfAborted();
+      this.#preview.canvas.ariaBusy = null;
       this.#buttons.disabled = this.#preview.canvas.hidden = false;
       if (typeof content === "string") this.#showStatus();
       else
         this.#showStatus(this.#words("clip_facts", ...secondsAndFrames(content.delays), content.width, content.height));
       return content;
     } catch (reason) {
+      if (signal.aborted) return undefined;
+      this.#preview.canvas.ariaBusy = null;
       this.#buttons.disabled = this.#preview.canvas.hidden = true;
       this.#fail(reason);
       return undefined;
@@ -124,9 +134,19 @@ export class ClipContent {
     else this.#preview.play(content, content.delays);
   }
 
+  /**
+   * Waits for the content, even if the choices change in the meantime.
+   * @returns {Promise<Content | undefined>}
+   */
+  async #latestContent() {
+    const pending = this.#content;
+    const content = await pending;
+    return pending === this.#content ? content : this.#latestContent();
+  }
+
   /** @param {string} format */
   async #save(format) {
-    const content = await this.#content;
+    const content = await this.#latestContent();
     if (!content || this.#isClosed || this.#inputs.disabled) return;
     this.#saving = new AbortController();
     const { signal } = this.#saving;

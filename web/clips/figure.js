@@ -261,6 +261,7 @@ export class FigureContent {
     let script = this.#script;
     if (overridesShow) script = web.withHeading(script, "show", show);
     script = web.withHeading(script, "image", hasAllSteps ? "strip" : `step ${step}`);
+    await rest();
     // A line that was written for another picture would put a warning in every reader's console.
     script = web.withoutIdleLines(script);
     await rest();
@@ -271,7 +272,8 @@ export class FigureContent {
     try {
       const failure = await scriptImage.playInSlices(image.audience, watcher);
       await rest();
-      const { svg, alternative } = scriptImage.draw();
+      const { svg, alternative } = await scriptImage.draw({}, undefined, watcher);
+      await rest();
       // A generated script has no captions, so only its strip, which lists the events, describes itself.
       const isStrip = hasAllSteps && show !== "sequence";
       const altText = this.#embedding.attributes.state && !isStrip ? this.#opening.caption : alternative;

@@ -1,30 +1,21 @@
 // Creates the files for the element's `toGIF` and `toStrip` methods, and for the dialog.
 
-import { nextTask } from "../element/pauses.js";
+import { nextTask, unwatched } from "../element/pauses.js";
 import { imageOf, pngOf } from "../element/sharing/raster.js";
 import { encode } from "./gif.js";
 import { checked } from "./options.js";
+import { planFrames } from "./reel.js";
 
 /** @typedef {import("../element/web.js").Clip} Clip */
-
-/** @typedef {Pick<import("./reel.js").Reel, "width" | "height" | "delays" | "frame">} Frames */
+/** @typedef {import("./reel.js").Frames} Frames */
 
 /**
  * @param {Clip} clip
  * @param {unknown} options
  */
-export function toGIF(clip, options) {
+export async function toGIF(clip, options) {
   const valid = checked("toGIF", options);
-  return drawGIF(inRange(() => planFrames(clip, valid)));
-}
-
-/**
- * The frames are drawn on demand, until the clip is planned again.
- * @type {(clip: Clip, options: import("../element/web.js").ClipOptions) => Frames}
- */
-export function planFrames(clip, options) {
-  const [width, height, delays] = clip.plan(options);
-  return { width, height, delays, frame: (nth) => clip.frame(nth) };
+  return drawGIF(await planFrames(clip, valid, unwatched()).catch(outOfRange));
 }
 
 /**
@@ -53,7 +44,7 @@ export async function drawGIF(reel, job) {
  */
 export async function toStrip(clip, options) {
   const valid = checked("toStrip", options);
-  const svg = inRange(() => clip.strip(valid));
+  const svg = await clip.strip(valid, unwatched()).catch(outOfRange);
   return stillFile(svg, valid.format);
 }
 
@@ -63,13 +54,9 @@ export const stillFile = async (svg, format) =>
 
 /**
  * Rethrows the program's errors as range errors. It throws plain errors, all of which are about invalid values.
- * @template T
- * @param {() => T} call
+ * @param {Error} reason
+ * @returns {never}
  */
-function inRange(call) {
-  try {
-    return call();
-  } catch (reason) {
-    throw new RangeError(/** @type {Error} */ (reason).message, { cause: reason });
-  }
+function outOfRange(reason) {
+  throw new RangeError(reason.message, { cause: reason });
 }

@@ -4,7 +4,8 @@
 
 import { withSource } from "../element/images/image-file.js";
 import { parseScenarioFile } from "../element/opening/scenario.js";
-import { Reel } from "./reel.js";
+import { nextTask, unwatched } from "../element/pauses.js";
+import { planFrames, Reel } from "./reel.js";
 
 /**
  * What to draw instead of what the script asks for.
@@ -19,7 +20,7 @@ import { Reel } from "./reel.js";
  * @property {number} [line] its line number, if it is in the script
  */
 
-/** Call `play` or `takeDraft`, then `draw` or `reel`, and finally `free`. Error messages are meant for the script's author. */
+/** Call `play` or `takeDraft`, then `draw`, `film` or `reel`, and finally `free`. Error messages are meant for the script's author. */
 export class ScriptImage {
   #figure;
   #script;
@@ -95,43 +96,58 @@ export class ScriptImage {
   }
 
   /**
-   * The frames of the whole script, or of the way to one step. Throws if that is too long for a clip.
+   * The frames of the whole script, or of the way to one step. Throws if that is too long for a clip. The frames
+   * are drawn on demand, until the caller frees them.
    * @param {{ step?: string, width?: number }} choice
    */
-  reel({ step, width } = {}) {
+  async film({ step, width }, watcher = unwatched()) {
     if (step !== undefined) this.#checkStep(this.#resolveRequest({ step }));
     this.#figure.open(String(this.outline.steps));
+    await rest(watcher);
     const clip = this.#figure.animation(step === undefined ? undefined : Number(step) - 1);
     try {
-      return new Reel(clip, { width });
+      return { ...(await planFrames(clip, { width }, watcher)), free: () => clip.free() };
     } catch (reason) {
       if (reason instanceof WebAssembly.RuntimeError) throw reason;
-      throw new Error(this.#words("long_clip", this.outline.secondsMax), { cause: reason });
-    } finally {
       clip.free();
+      watcher.signal.throwIfAborted();
+      throw new Error(this.#words("long_clip", this.outline.secondsMax), { cause: reason });
     }
   }
 
   /**
-   * Returns the SVG file's text, the `picture` without the script, the alt text and the step that it shows.
+   * Like `film`, but draws all the frames.
+   * @param {{ step?: string, width?: number }} choice
+   */
+  async reel(choice = {}) {
+    const film = await this.film(choice);
+    return Reel.draw(film).finally(film.free);
+  }
+
+  /**
+   * Returns the SVG file's text, the `picture` without the script, the alt text and the step that it shows. Throws if
+   * the watcher cancels.
    * @param {Choice} choice
    * @param {string} [name] The script's name, by which a page's links and buttons find the image.
    */
-  draw(choice = {}, name) {
+  async draw(choice, name, watcher = unwatched()) {
     const { stillsMax } = this.outline;
     const request = this.#resolveRequest(choice);
     const { step } = request;
     this.#checkStep(request);
 
     this.#figure.open(step === "strip" ? "1" : String(step));
+    await rest(watcher);
     let drawn;
     try {
-      drawn = step === "strip" ? this.#figure.strip() : this.#figure.poster();
+      drawn = step === "strip" ? await this.#figure.strip(watcher) : this.#figure.poster();
     } catch (reason) {
       // Pass a crash on. Reword other errors, whose advice is about a time range that cannot be chosen here.
       if (reason instanceof WebAssembly.RuntimeError) throw reason;
+      watcher.signal.throwIfAborted();
       throw this.#limitError(request, "long_strip", stillsMax);
     }
+    await rest(watcher);
 
     const [svg, alternative] = drawn;
     const source = { script: this.#script, step: this.#recordedStep(step), lang: this.#lang, name };
@@ -199,4 +215,10 @@ export class ScriptImage {
     const message = this.#words(textName, source, limit);
     return new Error(line ? this.#words("in_line", line, message) : message);
   }
+}
+
+/** @param {import("../element/web.js").Watcher} watcher */
+async function rest({ signal }) {
+  await nextTask();
+  signal.throwIfAborted();
 }

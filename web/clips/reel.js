@@ -1,18 +1,45 @@
 // A script as SVG frames, the numbers that describe a clip, and the stamp that says which frames a file was drawn from.
 
+import { nextTask } from "../element/pauses.js";
+
+/** @typedef {import("../element/web.js").Clip} Clip */
+/** @typedef {Pick<Reel, "width" | "height" | "delays" | "frame">} Frames */
+
 export const STAMP_PREFIX = "raft-playground frames ";
 
+/**
+ * The frames are drawn on demand, until the clip is planned again.
+ * @param {Clip} clip
+ * @param {import("../element/web.js").ClipOptions} options
+ * @param {import("../element/web.js").Watcher} watcher
+ * @returns {Promise<Frames>}
+ */
+export async function planFrames(clip, options, watcher) {
+  const [width, height, delays] = await clip.plan(options, watcher);
+  return { width, height, delays, frame: (nth) => clip.frame(nth) };
+}
+
+/** Frames that have all been drawn. */
 export class Reel {
+  /** @param {Frames} planned */
+  static async draw(planned) {
+    const frames = [];
+    for (const nth of planned.delays.keys()) {
+      await nextTask();
+      frames.push(planned.frame(nth));
+    }
+    return new Reel(planned, frames);
+  }
+
   /**
-   * @param {import("../element/web.js").Clip} clip
-   * @param {{ width?: number }} options
+   * @param {{ width: number, height: number, delays: number[] }} plan
+   * @param {string[]} frames
    */
-  constructor(clip, options) {
-    const [width, height, delays] = clip.plan(options);
+  constructor({ width, height, delays }, frames) {
     this.width = width;
     this.height = height;
     this.delays = delays;
-    this.frames = delays.map((_, nth) => clip.frame(nth));
+    this.frames = frames;
   }
 
   /** @param {number} nth */

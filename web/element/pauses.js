@@ -10,3 +10,9 @@ export const nextTask = () =>
 
 /** Waits until the browser has drawn a frame. That is for work on what is shown, because a hidden tab draws none. */
 export const afterFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
+/**
+ * The watcher of work that shows no progress and cannot be canceled.
+ * @returns {import("./web.js").Watcher}
+ */
+export const unwatched = () => ({ signal: new AbortController().signal, onProgress() {} });

@@ -66,7 +66,7 @@ export class Figure {
   open(step: string): void;
   seek(time: string): void;
   poster(): [svg: string, alternative: string];
-  strip(): [svg: string, alternative: string];
+  strip(watcher: Watcher): Promise<[svg: string, alternative: string]>;
   /** The whole script, or only the way to the step with this index, for an animation. The caller frees it. */
   animation(stop?: number): Clip;
   narrowHeight(): number;
@@ -379,16 +379,16 @@ export interface ClipDefaults {
 export interface Clip {
   defaults(): ClipDefaults;
   choices(): [us: number, caption: string][];
-  /** Throws if the range is too long. */
-  plan(options: ClipOptions): [width: number, height: number, delaysMs: number[]];
+  /** Fails if the range is too long, or if the watcher cancels. */
+  plan(options: ClipOptions, watcher: Watcher): Promise<[width: number, height: number, delaysMs: number[]]>;
   /** Renders a frame of the most recently planned clip as SVG. */
   frame(nth: number): string;
   /** The sentence that stands for a figure, and its time. */
   opening(stop: number): [sentence: string, atUs: number];
   /** The image of a figure at the stop with this index, drawn without playing its script. */
   sketch(stop: number, options: ClipOptions): string;
-  /** Throws if the range is too long. */
-  strip(options: ClipOptions): string;
+  /** Fails like `plan`. */
+  strip(options: ClipOptions, watcher: Watcher): Promise<string>;
   describe(options: ClipOptions): [alternative: string, fragment: string];
   free(): void;
 }

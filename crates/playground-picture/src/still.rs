@@ -81,12 +81,20 @@ impl Still {
         svg_root(frame, scale, self.colors, self.locale).containing(content)
     }
 
-    /// A picture whose trays are just wide enough for all of these scenes.
-    pub fn picture_for(&self, scenes: impl Iterator<Item = Rc<Scene>>) -> Option<Picture> {
+    /// A picture whose trays are just wide enough for all of these scenes. `checkpoint` is told how many have been
+    /// seen. Returns `None` if it returns false, or if there are no scenes.
+    pub async fn picture_for(
+        &self,
+        scenes: impl Iterator<Item = Rc<Scene>>,
+        mut checkpoint: impl AsyncFnMut(usize) -> bool,
+    ) -> Option<Picture> {
         let mut scenes = scenes.map(|scene| self.layers.ring_of(&scene)).peekable();
         let mut picture = self.picture(scenes.peek()?);
         let mut width = 0.0;
-        for scene in scenes {
+        for (seen, scene) in scenes.enumerate() {
+            if !checkpoint(seen).await {
+                return None;
+            }
             picture = picture.updated(&scene, self.ring_size(), self.layers, self.locale);
             width = picture.tray_width_needed(&scene).max(width);
             if width >= picture.ring.card_width {

@@ -52,8 +52,15 @@ pub struct Panel {
 }
 
 /// Draws the strip, with `still` as the style of every panel. `heading` is drawn above the stills, and `description` is
-/// the alternative text.
-pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&str>, description: &str) -> Element {
+/// the alternative text. `checkpoint` is told how many panels are done. Returns `None` as soon as it returns false.
+pub async fn draw(
+    still: &Still,
+    mut panels: Vec<Panel>,
+    width: f64,
+    heading: Option<&str>,
+    description: &str,
+    mut checkpoint: impl AsyncFnMut(usize) -> bool,
+) -> Option<Element> {
     let room = width - 2.0 * MARGIN;
     let peers: Vec<_> = panels.iter().map(|panel| still.layers.ring_of(&panel.scene)).collect();
     let columns = column_count(still, &peers, room);
@@ -84,6 +91,9 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
             let left = MARGIN + column as f64 * column_stride;
             let panel_bottom = content.add_panel(&still, panel, &peers, label, Point::new(left, top));
             bottom = bottom.max(panel_bottom + GAP);
+            if !checkpoint(content.stills.len()).await {
+                return None;
+            }
         }
     }
 
@@ -95,7 +105,7 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
     );
     let whole = Rect::new(0.0, 0.0, width, (key_row.bottom() + MARGIN).round());
     let scenes: Vec<&Scene> = panels.iter().map(|panel| &*panel.scene).collect();
-    svg_root(whole, 1.0, still.colors, still.locale)
+    let strip = svg_root(whole, 1.0, still.colors, still.locale)
         .containing([
             Element::new("title").with_text(description.to_owned()),
             Element::of(&background(whole), still.colors),
@@ -103,7 +113,8 @@ pub fn draw(still: &Still, mut panels: Vec<Panel>, width: f64, heading: Option<&
         .containing(content.stills)
         .containing(table_key_elements(&still, &scenes, key_row))
         .containing(content.shapes.iter().map(|shape| Element::of(shape, still.colors)))
-        .containing(content.texts)
+        .containing(content.texts);
+    Some(strip)
 }
 
 /// What has been drawn so far, from back to front.

@@ -1,5 +1,6 @@
 //! All integration tests of this crate are one program, so that they are compiled and linked once.
 
+mod at_once;
 mod authoring;
 mod changes;
 mod claims;

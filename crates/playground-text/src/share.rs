@@ -51,6 +51,7 @@ crate::texts! {
     ends_before_start = "The end is before the start.", "终点在起点之前。";
     too_long(seconds, max) = "This clip would last {seconds} seconds, and the limit is {max}. Choose a shorter range.", "这段动图会有 {seconds} 秒，上限是 {max} 秒。请缩短范围。";
     too_many_events(max) = "This range has more than {max} events, which is the limit. Choose a shorter range.", "这段范围内的事件超过了 {max} 个的上限。请缩短范围。";
+    drawing(done, total) = "Drawing the pictures: {done} of {total}", "正在绘制画面：{done} 幅 / 共 {total} 幅";
     too_many_stills(count, max) = "This strip would have {count} steps, and the limit is {max}. Choose a shorter range.", "这张分步图会有 {count} 步，上限是 {max} 步。请缩短范围。";
     too_far(max_us) = "The range ends too late: this history can be followed up to {max_us:s} s.", "终点太晚：这段历史最多只能取到 {max_us:s} 秒。";
     cannot_hide(given: &str, known: &str) = "“{given}” cannot be hidden. These can: {known}.", "“{given}”不能隐藏，可以隐藏的有：{known}。";

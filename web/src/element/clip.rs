@@ -1,7 +1,11 @@
 //! The API that the scripts in `web/clips/` call.
 //!
 //! A [`Clip`] holds its own copy of the history, so drawing never disturbs the playground. For an animation, the script
-//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip takes a single call.
+//! calls [`Clip::plan`] and then [`Clip::frame`] for each frame. A strip takes a single call. Plans and strips are made
+//! in slices, each on a further copy, so the script can go on using the clip or free it.
+
+use std::cell::RefCell;
+use std::rc::Rc;
 
 use js_sys::{Promise, Reflect};
 use playground_session::clip::{self, Look, Range, Reel};
@@ -60,7 +64,7 @@ pub struct Clip {
     look: Look,
     lang: Lang,
     /// The animation that `plan` last prepared.
-    reel: Option<Reel>,
+    reel: Rc<RefCell<Option<Reel>>>,
 }
 
 impl Clip {
@@ -69,7 +73,7 @@ impl Clip {
             clip,
             look,
             lang,
-            reel: None,
+            reel: Rc::default(),
         }
     }
 }
@@ -117,32 +121,30 @@ impl Clip {
         to_js(&choices.collect::<Vec<_>>())
     }
 
-    /// Plans a clip, and returns its width, its height, and the delay of each frame in milliseconds.
-    ///
-    /// # Errors
-    /// Fails if an option is invalid or the range is too long.
-    pub fn plan(&mut self, options: &JsValue) -> Result<JsValue, JsError> {
-        let (range, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
-        let reel = self.clip.reel(&range, &look).map_err(|problem| self.error(&problem))?;
-        let (width, height) = reel.size();
-        let delays_ms: Vec<_> = reel.delays_ms().map(|ms| ms as f64).collect();
-        self.reel = Some(reel);
-        Ok(to_js(&(width, height, delays_ms)))
+    /// Plans a clip, and promises its width, its height, and the delay of each frame in milliseconds.
+    pub fn plan(&self, options: &JsValue, watcher: Watcher) -> Promise {
+        let planned = Rc::clone(&self.reel);
+        let checkpoint = watcher.checkpoints(self.lang);
+        self.promise(options, async move |clip, range, look| {
+            let reel = clip.reel(range, look, checkpoint).await?;
+            let (width, height) = reel.size();
+            let delays_ms: Vec<_> = reel.delays_ms().map(|ms| ms as f64).collect();
+            planned.replace(Some(reel));
+            Ok(to_js(&(width, height, delays_ms)))
+        })
     }
 
     /// Renders a frame of the most recently planned clip as SVG.
     pub fn frame(&mut self, nth: usize) -> Option<String> {
-        Some(self.clip.frame(self.reel.as_ref()?, nth)?.to_string())
+        Some(self.clip.frame(self.reel.borrow().as_ref()?, nth)?.to_string())
     }
 
-    /// Renders the strip as SVG.
-    ///
-    /// # Errors
-    /// Fails if an option is invalid or the range is too long.
-    pub fn strip(&mut self, options: &JsValue) -> Result<String, JsError> {
-        let (range, look) = self.parse_options(options).map_err(|problem| self.error(&problem))?;
-        let strip = self.clip.strip(&range, &look).map_err(|problem| self.error(&problem))?;
-        Ok(strip.to_string())
+    /// Promises the strip as SVG.
+    pub fn strip(&self, options: &JsValue, watcher: Watcher) -> Promise {
+        let checkpoint = watcher.checkpoints(self.lang);
+        self.promise(options, async move |clip, range, look| {
+            Ok(clip.strip(range, look, checkpoint).await?.to_string().into())
+        })
     }
 
     /// Renders a figure's moment as SVG, without playing its script.
@@ -166,6 +168,25 @@ impl Clip {
         let range = self.range(options);
         let fragment = self.clip.link(&range).map(|target| target.to_string());
         to_js(&(self.clip.description(&range), fragment.unwrap_or_default()))
+    }
+
+    /// Runs `work` on a copy of the clip. The promise is rejected if an option is invalid, if the range is too long, or
+    /// if the work is canceled.
+    fn promise(
+        &self,
+        options: &JsValue,
+        work: impl AsyncFnOnce(&mut clip::Clip, &Range, &Look) -> Result<JsValue, Text> + 'static,
+    ) -> Promise {
+        let parsed = self.parse_options(options);
+        let mut clip = self.clip.copy();
+        let lang = self.lang;
+        future_to_promise(async move {
+            let result = match parsed {
+                Ok((range, look)) => work(&mut clip, &range, &look).await,
+                Err(problem) => Err(problem),
+            };
+            result.map_err(|problem| JsError::new(&problem.text(lang)).into())
+        })
     }
 
     fn range(&self, options: &JsValue) -> Range {

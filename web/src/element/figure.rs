@@ -133,12 +133,12 @@ impl Figure {
     ) -> Result<Option<String>, JsError> {
         let mut checkpoint = watcher.checkpoints(self.options.lang);
         let mut run = self.parse(text, is_for_author)?;
-        while run.advance() {
-            if !checkpoint(run.progress()).await {
-                return Ok(None);
+        while checkpoint(run.progress()).await {
+            if !run.advance() {
+                return self.finish(run);
             }
         }
-        self.finish(run)
+        Ok(None)
     }
 
     fn parse(&mut self, text: &str, is_for_author: bool) -> Result<ScenarioRun, JsError> {
@@ -267,7 +267,7 @@ impl Figure {
     }
 
     /// All steps as the text of an SVG file, and its alt text. A sequence has them in one diagram.
-    pub fn strip(&mut self) -> Result<Vec<String>, JsError> {
+    pub async fn strip(&mut self, watcher: Watcher) -> Result<Vec<String>, JsError> {
         let locale = self.locale();
         let look = self.look();
         if look.is_sequence {
@@ -281,8 +281,8 @@ impl Figure {
         } else {
             Clip::of_session(&mut self.session, locale)
         };
-        let strip = clip.strip_of_example(&look).map_err(|why| self.error(&why))?;
-        Ok(self.svg_and_alt_text(strip))
+        let strip = clip.strip_of_example(&look, watcher.checkpoints(locale.lang)).await;
+        Ok(self.svg_and_alt_text(strip.map_err(|why| self.error(&why))?))
     }
 
     /// The whole script, or only the way to the stop with this index, for an animation. The caller frees it.

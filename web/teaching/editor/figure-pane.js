@@ -37,7 +37,8 @@ export class FigurePane {
   /** The parts in the `show:` line that are not pictures. */
   #otherParts = "";
   #hasImageLine = false;
-  #isOutdated = true;
+  /** Aborted once the image is outdated. */
+  #showing = new AbortController();
   #canSave = false;
   #isSavingClip = false;
 
@@ -59,8 +60,8 @@ export class FigurePane {
 
   /** Keeps the last image in view, but not for saving, because the script has changed or the pane is hidden. */
   markOutdated() {
-    this.#isOutdated = true;
     this.#animation.stop();
+    this.#showing.abort();
     this.#allowSaving(false);
   }
 
@@ -72,31 +73,35 @@ export class FigurePane {
     const file = { name: fileNameOf(title), svg: "", script, lang };
     this.#file = file;
     this.markOutdated();
-    this.#isOutdated = false;
+    this.#showing = new AbortController();
+    const { signal } = this.#showing;
+    const onProgress = (/** @type {string} */ progress) => (this.#clipFacts.textContent = progress);
     // The playground is still reporting that it has played the script, and can lend it only afterwards.
     await afterFrame();
-    if (file !== this.#file || this.#isOutdated) return;
+    if (signal.aborted) return;
     this.#clipFacts.textContent = "";
 
     const image = this.#imageOfFile();
     try {
       image.takeDraft(this.#page.playground);
       this.#updateTools(image, lang);
-      const { svg, alternative } = image.draw({}, nameOfFile(file.name));
+      const { svg, alternative } = await image.draw({}, nameOfFile(file.name), { signal, onProgress });
+      this.#clipFacts.textContent = "";
       file.svg = svg;
       this.#allowSaving(canSave);
 
       const isClip = image.asksForClip;
-      if (!isClip) await afterFrame();
+      await afterFrame();
       const preview = isClip
-        ? this.#animate(image.reel(), title)
+        ? this.#animate(await image.film({}, { signal, onProgress }), title, signal)
         : Object.assign(await imageOf(svg), { alt: alternative });
       const usage = html("p", {}, wordsOf(lang, editorTexts)(isClip ? "use_clip" : "use_image"));
       const code = html("code", {}, markdown(title, `${file.name}.${isClip ? "gif" : "svg"}`, ""));
       await afterFrame();
-      if (file === this.#file) this.#sheet.replaceChildren(preview, usage, code);
+      if (!signal.aborted) this.#sheet.replaceChildren(preview, usage, code);
     } catch (reason) {
-      this.#showError(reason);
+      if (signal === this.#showing.signal) this.#clipFacts.textContent = "";
+      if (!signal.aborted) this.#showError(reason);
     } finally {
       image.free();
     }
@@ -108,8 +113,14 @@ export class FigurePane {
     return new ScriptImage(this.#page.web, script, { theme: "auto", lang: fileTag(lang) }, wordsOf(lang, renderTexts));
   }
 
-  /** @type {(reel: import("../../clips/reel.js").Reel, title: string) => HTMLElement} */
-  #animate(reel, title) {
+  /**
+   * Plays the frames until the signal aborts, and then frees them.
+   * @type {(reel: Awaited<ReturnType<ScriptImage["film"]>>, title: string, signal: AbortSignal) => HTMLElement}
+   */
+  #animate(reel, title, signal) {
+    if (signal.aborted) reel.free();
+    signal.throwIfAborted();
+    signal.addEventListener("abort", reel.free);
     const { canvas } = this.#animation;
     const words = wordsOf(this.#file.lang, clipTexts);
     this.#clipFacts.textContent = words("clip_facts", ...secondsAndFrames(reel.delays), reel.width, reel.height);
@@ -130,7 +141,8 @@ export class FigurePane {
     this.#isSavingClip = this.#saveClip.disabled = true;
     try {
       image.takeDraft(this.#page.playground);
-      const reel = image.reel();
+      onProgress(0);
+      const reel = await image.reel();
       const gif = await drawGIF(reel, { comment: await reel.stamp(), onProgress });
       download(gif, gif.type, `${name}.gif`);
       const facts = [...secondsAndFrames(reel.delays), kilobytes(gif.size)];

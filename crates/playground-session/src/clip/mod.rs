@@ -7,6 +7,8 @@
 //! moments that get a caption, and `reel` fills the time between them with the director's beats.
 //! `defaults` chooses the range, `poster` draws a single shot, and `strip` draws several.
 //!
+//! Planning a reel and drawing a strip can take seconds on a slow phone, so both await a [`Checkpoint`] between pieces.
+//!
 //! The *reader* is the person who saves the clip.
 
 mod calm;
@@ -46,6 +48,11 @@ pub const STILLS_MAX: usize = 24;
 const CHOICES: usize = 30;
 /// How far a range can extend beyond the end of the history. A single seek cannot go any further.
 const AHEAD_US_MAX: u64 = 60_000_000;
+
+/// Gets the progress after each piece of long work. If it returns false, the work fails.
+pub trait Checkpoint: AsyncFnMut(Text) -> bool {}
+
+impl<F: AsyncFnMut(Text) -> bool> Checkpoint for F {}
 
 /// The appearance of a clip or a strip.
 #[derive(Clone, Debug)]
@@ -193,6 +200,19 @@ impl Clip {
             .or_else(|| clip.range_around(now_us))
             .unwrap_or(0..=end_us);
         clip
+    }
+
+    /// A copy with a cursor of its own.
+    #[must_use]
+    pub fn copy(&self) -> Clip {
+        Clip {
+            player: self.player.copy(),
+            example: self.example.clone(),
+            stops: self.stops.clone(),
+            default_range: self.default_range(),
+            shown_scene: Rc::clone(&self.shown_scene),
+            ..*self
+        }
     }
 
     /// The range from the first stop to the last, unless it is a single moment or too long to play.

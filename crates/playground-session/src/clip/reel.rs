@@ -6,12 +6,12 @@ use playground_model::prose::Span;
 use playground_model::{Staging, Subtitle};
 use playground_picture::sheet::FrameLayout;
 use playground_picture::{Arrangement, Still};
-use playground_text::{Text, beats, share as words};
+use playground_text::{Text, beats, problems, share as words};
 use playground_view::explain::happening::Weight;
 use raft_core::Instant;
 
 use super::shots::Shot;
-use super::{Clip, Look, Range};
+use super::{Checkpoint, Clip, Look, Range};
 use crate::director::beats::{Beat, of_passage};
 use crate::director::{Film, Footage, Position, reading_us, tell};
 use crate::session::Moment;
@@ -71,15 +71,21 @@ impl Reel {
 
 impl Clip {
     /// Plans the frames of a clip.
-    pub fn reel(&mut self, range: &Range, look: &Look) -> Result<Reel, Text> {
+    pub async fn reel(&mut self, range: &Range, look: &Look, mut checkpoint: impl Checkpoint) -> Result<Reel, Text> {
         let (shots, frames) = self.plan_frames(range, look)?;
+        let mut goes_on = async |done: usize| checkpoint(words::drawing(done as u64, frames.len() as u64)).await;
+        if !goes_on(0).await {
+            return Err(problems::cancelled());
+        }
         let mut still = Still {
             is_frame: true,
             ..self.still_settings(look)
         };
         let layout = self.frame_layout(&shots, &frames, *range.end(), look, &still);
         still.size = layout.area;
-        still.clip_picture = still.picture_for(frames.iter().map(|frame| self.ring_at(frame.position)));
+        let scenes = frames.iter().map(|frame| self.ring_at(frame.position));
+        let picture = still.picture_for(scenes, goes_on).await;
+        still.clip_picture = Some(picture.ok_or_else(problems::cancelled)?);
         Ok(Reel {
             still,
             has_captions: look.has_captions,

@@ -5,15 +5,15 @@
 use playground_model::{Layers, Scene};
 use playground_picture::svg::{Colors, Element};
 use playground_picture::{Still, poster, strip};
-use playground_text::{Text, share as words};
+use playground_text::{Text, problems, share as words};
 
 use super::calm::calm_layers;
 use super::shots::Shot;
-use super::{Clip, Look, Range, STILLS_MAX};
+use super::{Checkpoint, Clip, Look, Range, STILLS_MAX};
 
 impl Clip {
     /// Draws a strip with one numbered still per shot.
-    pub fn strip(&mut self, range: &Range, look: &Look) -> Result<Element, Text> {
+    pub async fn strip(&mut self, range: &Range, look: &Look, checkpoint: impl Checkpoint) -> Result<Element, Text> {
         // The survey only serves to reject a range that is empty, too far ahead or too busy.
         self.survey(range)?;
         if look.is_sequence {
@@ -27,32 +27,40 @@ impl Clip {
         if let Some(last) = shots.last_mut().filter(|last| !last.is_stop) {
             last.pose.us = last.pose.us.max(*range.end());
         }
-        self.draw_strip(&shots, None, look, |layers, _| layers)
+        self.draw_strip(&shots, None, look, |layers, _| layers, checkpoint)
+            .await
     }
 
     /// Draws a strip of exactly the example's captions, however far apart they are.
-    pub fn strip_of_example(&mut self, look: &Look) -> Result<Element, Text> {
+    pub async fn strip_of_example(&mut self, look: &Look, checkpoint: impl Checkpoint) -> Result<Element, Text> {
         if self.stops.is_empty() {
-            self.strip(&self.default_range(), look)
+            self.strip(&self.default_range(), look, checkpoint).await
         } else {
-            self.draw_strip(&self.stops.clone(), self.title().as_deref(), look, calm_layers)
+            let title = self.title();
+            self.draw_strip(&self.stops.clone(), title.as_deref(), look, calm_layers, checkpoint)
+                .await
         }
     }
 
-    fn draw_strip(
+    async fn draw_strip(
         &mut self,
         shots: &[Shot],
         heading: Option<&str>,
         look: &Look,
         layers_for: fn(Layers, &Scene) -> Layers,
+        mut checkpoint: impl Checkpoint,
     ) -> Result<Element, Text> {
         if shots.len() > STILLS_MAX {
             return Err(words::too_many_stills(shots.len() as u64, STILLS_MAX as u64));
         }
-        let panels: Vec<strip::Panel> = shots
-            .iter()
-            .map(|shot| (shot, self.scene_at_stop(shot.pose, shot.example_stop)))
-            .map(|(shot, scene)| strip::Panel {
+        let mut goes_on = async |done: usize| checkpoint(words::drawing(done as u64, shots.len() as u64)).await;
+        let mut panels = Vec::new();
+        for shot in shots {
+            if !goes_on(0).await {
+                return Err(problems::cancelled());
+            }
+            let scene = self.scene_at_stop(shot.pose, shot.example_stop);
+            panels.push(strip::Panel {
                 layers: layers_for(look.layers, &scene),
                 scene,
                 now_us: shot.pose.us,
@@ -61,13 +69,14 @@ impl Clip {
                 } else {
                     Vec::new()
                 },
-            })
-            .collect();
+            });
+        }
         let width = look.width.unwrap_or(poster::WIDTH);
         let still = Still {
             colors: Colors::Flat(look.theme),
             ..self.still_settings(look)
         };
-        Ok(strip::draw(&still, panels, width, heading, &self.describe(shots)))
+        let strip = strip::draw(&still, panels, width, heading, &self.describe(shots), goes_on).await;
+        strip.ok_or_else(problems::cancelled)
     }
 }

@@ -9,6 +9,7 @@ use playground_session::session::{Action, Session};
 use playground_session::view::library;
 use playground_text::Lang;
 
+use crate::at_once::AtOnce;
 use crate::controls::Controls;
 
 fn with_example(id: &str, lang: Lang) -> Session {
@@ -41,7 +42,7 @@ fn write(key: &str, value: &str) -> Action {
 }
 
 fn default_film(clip: &mut Clip) -> Reel {
-    let reel = clip.reel(&clip.default_range(), &Look::default());
+    let reel = clip.reel_at_once(&clip.default_range(), &Look::default());
     reel.unwrap_or_else(|problem| panic!("{}", problem.text(Lang::En)))
 }
 

@@ -7,6 +7,7 @@ use playground_session::session::Action;
 use playground_text::Lang;
 
 use super::{default_film, frames, session_after, with_example};
+use crate::at_once::AtOnce;
 use crate::controls::Controls;
 
 #[test]
@@ -40,7 +41,7 @@ fn a_clip_shows_the_comparison_that_answers_its_question() {
 #[test]
 fn waiting_is_shortened_and_the_loop_rests_at_its_end() {
     let mut clip = Clip::of_session(&mut session_after([(3_000, Action::Pause)]), Lang::En);
-    let reel = clip.reel(&(1_000_000..=3_000_000), &Look::default());
+    let reel = clip.reel_at_once(&(1_000_000..=3_000_000), &Look::default());
     let delays: Vec<u64> = reel.expect("a reel").delays_ms().collect();
     assert!(
         delays.len() < 80,
@@ -72,7 +73,7 @@ fn a_clip_that_keeps_moving_can_still_be_posted() {
         has_captions: false,
         ..Look::default()
     };
-    let reels = (1..=28).filter_map(|nth| clip.reel(&(0..=200_000 * nth), &look).ok());
+    let reels = (1..=28).filter_map(|nth| clip.reel_at_once(&(0..=200_000 * nth), &look).ok());
     let clips: Vec<Vec<u64>> = reels.map(|reel| reel.delays_ms().collect()).collect();
     for (ms, frames_max) in [(0..=30_000, 300), (30_001..=50_000, 500)] {
         let of_length = || clips.iter().filter(|delays| ms.contains(&delays.iter().sum::<u64>()));

@@ -10,6 +10,7 @@ use raft_core::Rule;
 use raft_sim::Command;
 
 use super::{default_film, frames, session_after, with_example, write};
+use crate::at_once::AtOnce;
 use crate::authoring::played;
 use crate::trace::{open, trace_of};
 
@@ -118,13 +119,13 @@ fn a_range_that_is_too_long_is_refused_with_the_limit() {
     let mut session = session_after((1..=80).map(|nth| (400 + nth * 100, write("x", &nth.to_string()))));
     let mut clip = Clip::of_session(&mut session, Lang::En);
     let range = 0..=8_500_000;
-    let strip_error = clip.strip(&range, &Look::default()).expect_err("a refusal");
-    assert!(clip.reel(&(0..=u64::MAX), &Look::default()).is_err());
+    let strip_error = clip.strip_at_once(&range, &Look::default()).expect_err("a refusal");
+    assert!(clip.reel_at_once(&(0..=u64::MAX), &Look::default()).is_err());
 
     let captions = "+10 ms: say: Each of these captions takes a few seconds to read.\n".repeat(60);
     let example = played(&format!("title: Long\n{captions}")).example.into();
     session.update(Action::OpenExample { example, stop: 0 });
-    let reel = Clip::of_session(&mut session, Lang::En).reel(&(0..=600_000), &Look::default());
+    let reel = Clip::of_session(&mut session, Lang::En).reel_at_once(&(0..=600_000), &Look::default());
     let film_error = reel.err().expect("a refusal");
     for lang in [Lang::En, Lang::Zh] {
         assert!(film_error.text(lang).contains(&SECONDS_MAX.to_string()));

@@ -3,9 +3,10 @@
 use playground_session::clip::{Clip, Look};
 use playground_session::picture::Arrangement;
 use playground_session::view::library;
-use playground_text::Lang;
+use playground_text::{Lang, Text, problems};
 
 use super::{default_film, frames, session_after, with_example, write};
+use crate::at_once::{AtOnce, finish};
 
 #[test]
 #[ignore = "slow"]
@@ -22,7 +23,7 @@ fn every_example_fits_in_a_clip_and_in_a_strip() {
                 "{}",
                 example.id
             );
-            assert!(clip.strip(&range, &Look::default()).is_ok(), "{}", example.id);
+            assert!(clip.strip_at_once(&range, &Look::default()).is_ok(), "{}", example.id);
         }
     }
 }
@@ -36,7 +37,9 @@ fn a_strip_of_the_logs_alone_has_no_ring() {
             has_captions: false,
             ..Look::default()
         };
-        clip.strip(&clip.default_range(), &look).expect("a strip").to_string()
+        clip.strip_at_once(&clip.default_range(), &look)
+            .expect("a strip")
+            .to_string()
     };
     let ring = strip(Arrangement::RingOnly);
     let logs = strip(Arrangement::LogsOnly);
@@ -50,7 +53,7 @@ fn a_strip_of_the_logs_alone_has_no_ring() {
 fn a_strip_uses_the_labels_of_its_captions() {
     for lang in [Lang::En, Lang::Zh] {
         let mut clip = Clip::of_session(&mut with_example("commit-own-term-only", lang), lang);
-        let strip = clip.strip(&clip.default_range(), &Look::default());
+        let strip = clip.strip_at_once(&clip.default_range(), &Look::default());
         let strip = strip.expect("a strip").to_string();
         let (_, drawing) = strip.split_once("</title>").expect("a title");
         assert!(drawing.contains(">d</text>") && !drawing.contains("(d)") && !drawing.contains("（d）"));
@@ -61,8 +64,19 @@ fn a_strip_uses_the_labels_of_its_captions() {
 fn what_a_user_has_typed_stays_text() {
     let mut clip = Clip::of_session(&mut session_after([(500, write("x", "<b>&"))]), Lang::En);
     let reel = default_film(&mut clip);
-    let strip = clip.strip(&clip.default_range(), &Look::default());
+    let strip = clip.strip_at_once(&clip.default_range(), &Look::default());
     let pictures = frames(&mut clip, &reel).concat() + &strip.expect("a strip").to_string();
     assert!(pictures.contains("&lt;b&gt;&amp;"));
     assert!(!pictures.contains("<b>"));
+}
+
+#[test]
+fn a_checkpoint_cancels_a_strip_or_a_reel_part_way() {
+    let mut clip = Clip::of_session(&mut with_example("commit-own-term-only", Lang::En), Lang::En);
+    let range = clip.default_range();
+    let until_second_picture = async |progress: Text| !progress.text(Lang::En).contains(" 2 of ");
+    let strip = finish(clip.strip(&range, &Look::default(), until_second_picture));
+    assert_eq!(strip.err(), Some(problems::cancelled()));
+    let reel = finish(clip.reel(&range, &Look::default(), until_second_picture));
+    assert_eq!(reel.err(), Some(problems::cancelled()));
 }

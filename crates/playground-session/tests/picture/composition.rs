@@ -5,6 +5,7 @@ use playground_session::picture::Picture;
 
 use super::figures::{example, session_at_stop};
 use super::*;
+use crate::at_once::AtOnce;
 
 const README_CLIPS: [(&str, Lang); 2] = [
     (include_str!("../../../../docs/clip.raft"), Lang::En),
@@ -14,7 +15,7 @@ const README_CLIPS: [(&str, Lang); 2] = [
 /// Each frame of a script's clip, with its delay.
 fn film(script: &str, lang: Lang) -> Vec<(Element, u64)> {
     let mut clip = Clip::of_story(&mut session_at_stop(example(script).unwrap(), 0), lang);
-    let reel = clip.reel(&clip.default_range(), &Look::default()).unwrap();
+    let reel = clip.reel_at_once(&clip.default_range(), &Look::default()).unwrap();
     (0..)
         .map_while(|nth| clip.frame(&reel, nth))
         .zip(reel.delays_ms())

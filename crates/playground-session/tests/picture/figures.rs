@@ -9,6 +9,7 @@ use playground_session::model::example::Example;
 use playground_session::view::{ImageKind, library, parse_names, with_heading};
 
 use super::*;
+use crate::at_once::{AtOnce, finish};
 
 /// A script that mentions servers in many kinds of lines, so that replacing them with names covers much of the grammar.
 const SCRIPT: &str = "title: Names
@@ -232,7 +233,7 @@ fn a_strip_is_legible_in_a_column_and_describes_every_panel() {
             arrangement,
             ..Look::default()
         };
-        let strip = clip.strip(&clip.default_range(), &look).unwrap();
+        let strip = clip.strip_at_once(&clip.default_range(), &look).unwrap();
 
         // The strip fits an article's column, with hardly any shrinking.
         assert_eq!(attribute(&strip, "width"), Some("680"));
@@ -393,7 +394,7 @@ fn a_strip_has_its_whole_title_and_a_note_moves_no_column() {
     let title = "A title that goes on for so long that it cannot possibly fit on one line above the strip, up to here";
     let steps = "at 0 ms: say: Plain.\n+1 ms: say: Noted.\n  note on S2: has a lot to say for itself";
     let mut clip = clip_of(&format!("title: {title}\nleader: S1\n{steps}"));
-    let strip = clip.strip_of_example(&logs_only()).unwrap();
+    let strip = finish(clip.strip_of_example(&logs_only(), async |_| true)).unwrap();
     assert!(texts(&strip).iter().any(|text| text.ends_with("up to here")));
 
     // Each panel's position is in its own transform, so its children's positions can be compared.
@@ -495,7 +496,7 @@ fn a_clip_runs_from_the_first_action_to_the_last_caption() {
     let mut clip = Clip::of_story(&mut session, Lang::En);
     assert_eq!(clip.default_range(), example.start_us..=example.stops[0].us);
 
-    let reel = clip.reel(&clip.default_range(), &Look::default()).unwrap();
+    let reel = clip.reel_at_once(&clip.default_range(), &Look::default()).unwrap();
     let first_lines: Vec<String> = (0..2).flat_map(|nth| texts(&clip.frame(&reel, nth).unwrap())).collect();
     assert!(
         first_lines.iter().any(|text| text.contains("network splits")),
