@@ -7,6 +7,8 @@ import { t } from "../support/texts.mjs";
 export const CRASH = "a crash";
 
 const EXAMPLE = ":is(.example, .title-row)";
+/** It has many steps and lines, so its strip and its clip are among the largest. */
+const LONG_EXAMPLE = "figure 8";
 const without = (selector) => `.body:not(:has(${selector}))`;
 const opened = (id) => `#${id}:popover-open`;
 const selected = (tab) => `[role=tab][aria-selected=true][data-name="${tab}"]`;
@@ -97,7 +99,7 @@ export const PAGE_TOURS = {
     await watch.click("an example's Next", watch.find("button.primary", t("examples.next")));
     await switchPictures(watch, ".picture-switch button");
     await watch.click("a crash in an example", watch.find(".server:not(.crashed) .shape"));
-    await watch.click("closing an example", watch.find(`[aria-label="${t("examples.close")}"]`), without(EXAMPLE));
+    await watch.click("closing an example", closeButton(watch), without(EXAMPLE));
   },
 
   async puzzle(watch) {
@@ -161,6 +163,36 @@ export const PAGE_TOURS = {
     }
   },
 
+  async exampleFiles(watch) {
+    await openExample(watch, LONG_EXAMPLE);
+    for (const item of ["clip", "strip", "element"]) {
+      await openExport(watch, item, "in an example");
+      if (item === "element") await watch.click("all steps as a figure", watch.find(".clip input[value=all]"));
+      await watch.press("closing a dialog", "Escape");
+    }
+  },
+
+  async exampleScript(watch) {
+    await openExample(watch, LONG_EXAMPLE);
+    await fromHeader(watch, "Share", "share");
+    await watch.click("editing an example", shareItem(watch, "edit"), ".editor .status:not(:empty)");
+    await watch.click("the editor's figure", watch.find(".editor button", t("editor.figure")), ".figure-pane code");
+    const subject = watch.host.locator(".figure-pane select").last();
+    await watch.choose("the editor's strip", subject, "strip", ".figure-pane .primary:enabled");
+    await watch.choose("the editor's clip", subject, "clip", ".figure-pane canvas");
+  },
+
+  async reloaded(watch) {
+    await watch.press("Write", "w");
+    await openExample(watch, LONG_EXAMPLE);
+    await watch.reload();
+    await watch.click("closing an example after a reload", closeButton(watch), without(EXAMPLE));
+    await watch.time("Back to an example", () => watch.page.evaluate(() => history.back()), EXAMPLE);
+    await watch.reload();
+    await watch.time("Back after a reload", () => watch.page.evaluate(() => history.back()), without(EXAMPLE));
+    await watch.time("Forward to an example", () => watch.page.evaluate(() => history.forward()), EXAMPLE);
+  },
+
   async editor(watch) {
     await fromHeader(watch, "Share", "share");
     await watch.click("Share > Edit as a script", shareItem(watch, "edit"), ".editor .status:not(:empty)");
@@ -222,7 +254,17 @@ async function switchPictures(watch, selector) {
 
 const shareItem = (watch, item) => watch.find("#share button", t(`share.${item}`));
 
-async function openExport(watch, item) {
+const closeButton = (watch) => watch.find(`[aria-label="${t("examples.close")}"]`);
+
+async function openExample(watch, query) {
+  await watch.click("Examples", watch.find("[popovertarget=examples]"), `${opened("examples")} details`);
+  await watch.find(".examples input").focus();
+  await watch.type("the search", query, ".examples [role=group] button");
+  await watch.press("opening an example", "Enter", EXAMPLE);
+}
+
+async function openExport(watch, item, where) {
   await fromHeader(watch, "Share", "share");
-  await watch.click(`Share > ${t(`share.${item}`)}`, shareItem(watch, item), ".clip[open]");
+  const name = `Share > ${t(`share.${item}`)}`;
+  await watch.click(where ? `${name} ${where}` : name, shareItem(watch, item), ".clip[open]");
 }

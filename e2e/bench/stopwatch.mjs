@@ -48,6 +48,19 @@ export class Stopwatch {
     return this.time(name, () => this.page.keyboard.type(text, { delay: 150 }), result);
   }
 
+  choose(name, menu, value, result) {
+    return this.time(name, () => menu.selectOption(value), result);
+  }
+
+  /** Reloads the page, which is not timed. */
+  async reload() {
+    await this.page.reload();
+    await this.host.evaluate(async (element) => {
+      await customElements.whenDefined("raft-playground");
+      await element.ready;
+    });
+  }
+
   /** Clicks an element, and waits for the file that it saves. */
   async save(name, target) {
     const { x, y } = await this.#pointOf(target, 0.5);
