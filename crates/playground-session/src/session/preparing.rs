@@ -228,7 +228,7 @@ mod tests {
     }
 
     fn in_example(mut session: Session) -> Session {
-        let example = library(Lang::En).find("roles").unwrap();
+        let example = library(Lang::En).find("split-vote").unwrap();
         session.update(Action::OpenExample { example, stop: 0 });
         session
     }
