@@ -136,7 +136,7 @@ impl App {
 
             // Restoring the page's saved state (a "visit") after a reload or the browser's Back or Forward.
             LessonIntent::Returned(text) => {
-                let visit = self.begin_restoring(ctx, text, LessonIntent::Returned)?;
+                let visit = self.begin_restoring(text)?;
                 return self.return_to(ctx, classroom, visit);
             }
             LessonIntent::PageReloaded(text) => return self.restore_visit(ctx, classroom, text),
@@ -235,14 +235,9 @@ impl App {
     }
 
     /// Opens a moment's recording, example or puzzle.
-    pub(super) fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
+    fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
         let (id, position) = match target {
             LinkTarget::Recording(code) => {
-                let wanted = Rc::clone(&code);
-                let retry = Msg::MomentPrepared(LinkTarget::Recording(Rc::clone(&code)));
-                if !self.prepare_to_open(ctx, move |session| session.prepare_return_to(&wanted), retry) {
-                    return;
-                }
                 // Add an entry to the browser's history before the cluster is replaced.
                 self.announce_leaving(&ctx.props().script);
                 ctx.props().script.report_setting("state", "");

@@ -34,6 +34,7 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<M
 
     // Each `advance` replays one batch of steps, and returns the session once the history is complete.
     let advances_max = match runner {
+        Some(_) if link.steps() > STEPS_AT_ONCE => 0,
         Some(_) => STEPS_AT_ONCE / LinkReplay::STEPS,
         None => u64::MAX,
     };

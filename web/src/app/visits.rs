@@ -21,7 +21,6 @@ use super::element_script::ElementScript;
 use super::{App, Msg};
 use crate::page::classroom::{Classroom, Experiment};
 use crate::ui::Tab;
-use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::storage::StorageItem;
 
 const VISIT: StorageItem = StorageItem::session("raft-playground-visit");
@@ -98,20 +97,11 @@ impl App {
         }
     }
 
-    /// Parses a visit and keeps its text, which [`App::visit`] returns until the visit's content has loaded. If a long
-    /// history has to be simulated first, this returns `None`, and `retry` is sent afterward.
-    pub(super) fn begin_restoring(
-        &mut self,
-        ctx: &Context<App>,
-        text: Rc<str>,
-        retry: impl FnOnce(Rc<str>) -> LessonIntent,
-    ) -> Option<Visit> {
+    /// Parses a visit and keeps its text, which [`App::visit`] returns until the visit's content has loaded.
+    pub(super) fn begin_restoring(&mut self, text: Rc<str>) -> Option<Visit> {
         let visit = Visit::read(&text)?;
-        self.loading_visit = Some(Rc::clone(&text));
-        let wanted = visit.clone();
-        let retry = Msg::User(retry(text).into());
-        let is_ready = self.prepare_to_open(ctx, move |session| wanted.prepare(session), retry);
-        is_ready.then_some(visit)
+        self.loading_visit = Some(text);
+        Some(visit)
     }
 
     /// Restores the page after a reload: the settings, the lesson and the cluster. `text` is the serialized visit,
@@ -123,7 +113,7 @@ impl App {
         text: Option<Rc<str>>,
     ) -> Option<Navigation> {
         let text = text.or_else(|| VISIT.read().map(Rc::from))?;
-        let visit = self.begin_restoring(ctx, text, |text| LessonIntent::PageReloaded(Some(text)))?;
+        let visit = self.begin_restoring(text)?;
         let session = self.session.get_mut();
         let milli = visit.slowdown_milli;
         session.update(Action::set_speed(milli, visit.is_paced));

@@ -10,7 +10,6 @@ use std::array;
 use std::rc::Rc;
 
 use playground_model::{Scene, Selection};
-use playground_text::Text;
 
 use super::{HandIn, LessonProgress, LinkTarget, records};
 use crate::session::{SavedHome, Session};
@@ -73,14 +72,6 @@ impl Visit {
             slowdown_milli: scene.slowdown_milli,
             instruction: session.save_instruction(),
             ..Visit::default()
-        }
-    }
-
-    /// Simulates the next piece of the history that the visit returns to; see [`Session::prepare`].
-    pub fn prepare(&self, session: &mut Session) -> Option<Text> {
-        match &self.target {
-            Some(LinkTarget::Recording(code)) => session.prepare_return_to(code),
-            _ => session.prepare_experiment(self.experiment.as_ref()?),
         }
     }
 

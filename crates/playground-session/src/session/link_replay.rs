@@ -40,7 +40,8 @@ pub struct LinkReplay {
     conversion: Conversion,
     /// Set once the code is converted.
     converted: Option<(Code, Workbench)>,
-    until_us: u64,
+    /// Where the replay ends, in the steps of the engine that made the code.
+    until: Moment,
 }
 
 impl LinkReplay {
@@ -51,7 +52,10 @@ impl LinkReplay {
     pub fn new(code: &str) -> Result<LinkReplay, CodeError> {
         let code = Code::decode(code)?;
         Ok(LinkReplay {
-            until_us: code.moment.at.min(LINK_END.at).0,
+            until: Moment {
+                at: code.moment.at.min(LINK_END.at),
+                ..code.moment
+            },
             conversion: Conversion::new(code, LINK_END),
             converted: None,
         })
@@ -72,6 +76,11 @@ impl LinkReplay {
         Some((Session::with_bench(bench), replay))
     }
 
+    /// About how many steps the whole replay takes.
+    pub fn steps(&self) -> u64 {
+        self.until.step
+    }
+
     pub fn progress(&self) -> Text {
         let [now, until] = self.times();
         controls::replaying(now.0 / 1_000_000, until.0 / 1_000_000)
@@ -80,7 +89,7 @@ impl LinkReplay {
     /// The time that the replay has reached, and the time at which it ends.
     pub(super) fn times(&self) -> [Instant; 2] {
         let now_us = self.converted.as_ref().map_or(0, |(_, bench)| bench.playhead.now_us());
-        [now_us, self.until_us].map(Instant)
+        [Instant(now_us), self.until.at]
     }
 }
 
