@@ -108,7 +108,6 @@ export class ScriptImage {
     try {
       return { ...(await planFrames(clip, { width }, watcher)), free: () => clip.free() };
     } catch (reason) {
-      if (reason instanceof WebAssembly.RuntimeError) throw reason;
       clip.free();
       watcher.signal.throwIfAborted();
       throw new Error(this.#words("long_clip", this.outline.secondsMax), { cause: reason });
@@ -119,9 +118,9 @@ export class ScriptImage {
    * Like `film`, but draws all the frames.
    * @param {{ step?: string, width?: number }} choice
    */
-  async reel(choice = {}) {
-    const film = await this.film(choice);
-    return Reel.draw(film).finally(film.free);
+  async reel(choice, watcher = unwatched()) {
+    const film = await this.film(choice, watcher);
+    return Reel.draw(film, watcher.signal).finally(film.free);
   }
 
   /**

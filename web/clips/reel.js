@@ -21,11 +21,15 @@ export async function planFrames(clip, options, watcher) {
 
 /** Frames that have all been drawn. */
 export class Reel {
-  /** @param {Frames} planned */
-  static async draw(planned) {
+  /**
+   * @param {Frames} planned
+   * @param {AbortSignal} signal
+   */
+  static async draw(planned, signal) {
     const frames = [];
     for (const nth of planned.delays.keys()) {
       await nextTask();
+      signal.throwIfAborted();
       frames.push(planned.frame(nth));
     }
     return new Reel(planned, frames);

@@ -31,6 +31,7 @@ export class FigurePane {
   #step = html("select");
   #saveImage = button("primary", "", () => download(this.#file.svg, "image/svg+xml", `${this.#file.name}.svg`));
   #saveClip = button("", "", () => this.#downloadClip());
+  #cancel = button("", "", () => this.#saving?.abort());
   #animation = new Preview((reason) => this.#showError(reason));
   /** What the pane shows. `name` lacks the last extension. */
   #file = { name: "", svg: "", script: "", lang: "en" };
@@ -40,7 +41,11 @@ export class FigurePane {
   /** Aborted once the image is outdated. */
   #showing = new AbortController();
   #canSave = false;
-  #isSavingClip = false;
+  /**
+   * Set while a clip is being saved.
+   * @type {AbortController | undefined}
+   */
+  #saving;
 
   /**
    * @param {Pick<import("../editor.js").Page, "web" | "playground">} page
@@ -54,7 +59,8 @@ export class FigurePane {
       if (!this.#hasImageLine) setHeading("image", this.#step.value);
     });
     this.#step.addEventListener("change", () => setHeading("image", this.#step.value));
-    this.#tools.append(this.#picture, this.#step, this.#saveImage, this.#saveClip);
+    this.#cancel.hidden = true;
+    this.#tools.append(this.#picture, this.#step, this.#saveImage, this.#saveClip, this.#cancel);
     this.element.append(this.#tools, this.#clipFacts, this.#sheet);
   }
 
@@ -138,22 +144,29 @@ export class FigurePane {
       this.#saveClip.textContent = words("saving_clip", Math.floor(100 * share));
     };
     const image = this.#imageOfFile();
-    this.#isSavingClip = this.#saveClip.disabled = true;
+    const clipWords = wordsOf(lang, clipTexts);
+    this.#saving = new AbortController();
+    const { signal } = this.#saving;
+    Object.assign(this.#cancel, { textContent: clipWords("cancel"), hidden: false }).focus();
+    this.#saveClip.disabled = true;
     try {
       image.takeDraft(this.#page.playground);
       onProgress(0);
-      const reel = await image.reel();
-      const gif = await drawGIF(reel, { comment: await reel.stamp(), onProgress });
+      const reel = await image.reel({}, { signal, onProgress() {} });
+      const gif = await drawGIF(reel, { comment: await reel.stamp(), signal, onProgress });
       download(gif, gif.type, `${name}.gif`);
       const facts = [...secondsAndFrames(reel.delays), kilobytes(gif.size)];
-      this.#clipFacts.textContent = wordsOf(lang, clipTexts)("saved_clip", `${name}.gif`, ...facts);
+      this.#clipFacts.textContent = clipWords("saved_clip", `${name}.gif`, ...facts);
     } catch (reason) {
-      this.#showError(reason);
+      if (signal.aborted) this.#clipFacts.textContent = clipWords("cancelled");
+      else this.#showError(reason);
     } finally {
       image.free();
-      this.#isSavingClip = false;
+      this.#saving = undefined;
       this.#saveClip.textContent = words("save_clip");
       this.#allowSaving(this.#canSave);
+      if (this.#cancel.matches(":focus")) this.#saveClip.focus();
+      this.#cancel.hidden = true;
     }
   }
 
@@ -161,7 +174,7 @@ export class FigurePane {
   #allowSaving(canSave) {
     this.#canSave = canSave;
     this.#saveImage.disabled = !canSave;
-    this.#saveClip.disabled = !canSave || this.#isSavingClip;
+    this.#saveClip.disabled = !canSave || this.#saving !== undefined;
   }
 
   /** @param {unknown} reason */
