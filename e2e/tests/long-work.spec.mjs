@@ -162,9 +162,52 @@ isolated("after a reload in an example, its experiment and the user's own cluste
   await playground.ready();
   await expect.poll(state).toBe(experiment);
 
+  // Forward overtakes the replay that Back has begun.
   await stall(page);
   await page.goBack();
   await expect(progress(playground)).toContainText(t("controls.simulating", ANY, 180));
+  await page.goForward();
+  await expect(progress(playground)).toHaveCount(0);
   await resume(page);
+  await expect.poll(state).toBe(experiment);
+
+  await page.goBack();
   await expect.poll(state).toBe(own);
+});
+
+isolated("a history whose return was canceled is still in the tab's history", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  const state = () => playground.call("getState");
+  await playground.shape(2).click();
+  // A link is replayed at once up to a greater length.
+  await seekFarAhead(playground);
+  await seekFarAhead(playground);
+  const own = await state();
+  await playground.fromMore(t("controls.new_cluster"));
+  await page.reload();
+  await playground.ready();
+
+  await stall(page);
+  await page.goBack();
+  await progress(playground).getByRole("button").click();
+  await resume(page);
+  await playground.shape(1).click();
+  await page.goBack();
+  await expect.poll(state).toBe(own);
+});
+
+isolated("saving the editor's clip can be canceled", async ({ page }) => {
+  const playground = await Playground.openPaused(page, "index.html#example=split-vote");
+  const button = (name) => playground.host.locator(".editor").getByRole("button", { name, exact: true });
+  await share(playground, "edit");
+  await button(t("editor.figure")).click();
+  await expect(playground.host.locator(".figure-pane code")).toBeVisible();
+
+  await stall(page);
+  await button(t("editor.save_clip")).click();
+  await button(t("clip.cancel")).click();
+  await resume(page);
+  await expect(playground.host.locator(".clip-facts")).toHaveText(t("clip.cancelled"));
+  await expect(button(t("editor.save_clip"))).toBeFocused();
+  await expect(button(t("clip.cancel"))).toBeHidden();
 });

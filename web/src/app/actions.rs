@@ -82,7 +82,10 @@ impl App {
         // The editor reopens its draft after every change, which must not add to the browser's history.
         let opens_outside_editor = sets_cluster_aside && !self.panels.is_editing;
         let starts_cluster = action.replaces_cluster() && action.changes_cluster();
-        if opens_outside_editor || starts_cluster || matches!(action, Action::CloseExample | Action::ResumeFirstSteps) {
+        let returns = matches!(action, Action::CloseExample | Action::ResumeFirstSteps);
+        // The history entry belongs to the canceled visit, so work on what has stayed on screen needs a new one.
+        let gives_up_visit = (returns || action.changes_cluster()) && self.is_visit_cancelled.take();
+        if opens_outside_editor || starts_cluster || returns || gives_up_visit {
             self.announce_leaving(script);
         }
         if starts_cluster {

@@ -10,8 +10,8 @@ use std::rc::Rc;
 
 use playground_session::lesson::{Edit, Lesson, LessonProgress, LinkTarget, Moment, Navigation, Remote};
 use playground_session::model::Selection;
-use playground_session::model::example::{ExampleOrigin, OpenExample};
-use playground_session::session::{Action, example_text};
+use playground_session::model::example::ExampleOrigin;
+use playground_session::session::{Action, Session, example_text};
 use playground_text::lesson as words;
 use yew::prelude::*;
 
@@ -43,6 +43,10 @@ impl App {
 
         match navigation {
             Some(Navigation::Act(action)) => {
+                // A moment in the open example replaces one that is still loading.
+                if matches!(action, Action::GoToStop(_) | Action::GoToMoment(_)) {
+                    self.abandon_opening(&ctx.props().script);
+                }
                 self.on_intent(ctx, Intent::Act(action));
             }
             Some(Navigation::Open(target)) => self.open_target(ctx, target),
@@ -135,31 +139,22 @@ impl App {
             LessonIntent::EditAnswer(answer) => self.edit_hand_in(classroom, open, |hand_in| hand_in.answer = answer),
 
             // Restoring the page's saved state (a "visit") after a reload or the browser's Back or Forward.
-            LessonIntent::Returned(text) => {
-                let visit = self.begin_restoring(text)?;
-                return self.return_to(ctx, classroom, visit);
-            }
+            LessonIntent::Returned(text) => return self.on_returned(ctx, classroom, text),
             LessonIntent::PageReloaded(text) => return self.restore_visit(ctx, classroom, text),
             LessonIntent::AdoptAttempt => {
                 classroom.awaits_own_attempt = false;
                 self.session.get_mut().adopt_attempt();
                 ctx.link().send_message(Msg::Refresh);
             }
-            LessonIntent::ResumeExperiment => return self.resume_experiment(classroom, open),
+            LessonIntent::ResumeExperiment => {
+                let experiment = classroom.experiment.take()?;
+                // If the experiment's example failed to load, the open one is another example that the user chose.
+                if open?.example.id == experiment.example_id {
+                    return self.resume_experiment(ctx, &experiment).map(Navigation::Act);
+                }
+            }
         }
         None
-    }
-
-    /// Restores the changes that the user had made to an example before a reload (their "experiment"), now that the
-    /// example has been reopened.
-    fn resume_experiment(&mut self, classroom: &mut Classroom, open: Option<&OpenExample>) -> Option<Navigation> {
-        let experiment = classroom.experiment.take()?;
-        // If the experiment's example failed to load, the open one is another example that the user chose.
-        if open?.example.id != experiment.example_id {
-            return None;
-        }
-        self.session.get_mut().leave_example_for(&experiment.code);
-        experiment.is_playing.then_some(Navigation::Act(Action::Play))
     }
 
     fn find_lesson(&self, classroom: &Classroom, source: LessonSource) -> Option<LessonProgress> {
@@ -235,9 +230,13 @@ impl App {
     }
 
     /// Opens a moment's recording, example or puzzle.
-    fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
+    pub(super) fn open_target(&mut self, ctx: &Context<App>, target: LinkTarget) {
         let (id, position) = match target {
             LinkTarget::Recording(code) => {
+                let retry = Msg::MomentPrepared(LinkTarget::Recording(Rc::clone(&code)));
+                if !self.prepare_to_open(ctx, &code, Session::prepare_return_to, retry) {
+                    return;
+                }
                 // Add an entry to the browser's history before the cluster is replaced.
                 self.announce_leaving(&ctx.props().script);
                 ctx.props().script.report_setting("state", "");

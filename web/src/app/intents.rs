@@ -224,6 +224,7 @@ impl App {
 
     /// Cancels the slow operation in progress, such as opening an example or a link.
     fn cancel_job(&self, script: &ElementScript) {
+        self.is_visit_cancelled.set(self.loading_visit.is_some());
         self.job.cancel();
         // Point the address back at what is open, and stop scripts from waiting for `ready`.
         script.report_setting("example", &self.address.example);

@@ -22,6 +22,7 @@ use super::element_script::ElementScript;
 use super::viewport_observer::ViewportChange;
 use super::{App, AttributeChange, editor, examples, files, frames, job, traces};
 use crate::menus::share::ShareStatus;
+use crate::page::classroom::Experiment;
 use crate::page::frame;
 use crate::ring::canvas_renderer::CanvasRenderer;
 use crate::ui::{Intent, Tab};
@@ -81,6 +82,7 @@ pub(crate) enum Msg {
     Prepared(Option<Action>),
     /// The history that this moment of a lesson needs has been simulated.
     MomentPrepared(LinkTarget),
+    ExperimentPrepared(Experiment),
     TraceWritten(Blob),
     /// A script for the editor.
     ScriptWritten(String),
@@ -224,6 +226,11 @@ impl App {
                 }
             }
             Msg::MomentPrepared(target) => self.open_target(ctx, target),
+            Msg::ExperimentPrepared(experiment) => {
+                if let Some(action) = self.resume_experiment(ctx, &experiment) {
+                    self.on_action(ctx, action);
+                }
+            }
             Msg::TraceWritten(file) => script.notify_with("trace-file", &file),
             Msg::ScriptWritten(source) => script.notify("edit", &["", &source]),
             Msg::Replayed(session, problem) => {

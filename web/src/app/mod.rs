@@ -37,6 +37,7 @@ mod messages;
 pub(crate) mod mount_point;
 mod phrases;
 mod practice;
+mod preparing;
 pub(crate) mod queue;
 mod reader;
 mod reporting;
@@ -127,6 +128,8 @@ pub(crate) struct App {
     due_notices: DueNotices,
     /// The saved state that the page is restoring after Back or a reload, while its content is still loading.
     loading_visit: Option<Rc<str>>,
+    /// Whether the user has canceled that loading. The visit stays saved until they move on, so that it is not lost.
+    is_visit_cancelled: Cell<bool>,
 
     // How the page presents it.
     ui: Ui,
@@ -201,6 +204,7 @@ impl Component for App {
             alerts: Alerts::new(problems),
             due_notices: DueNotices::default(),
             loading_visit: None,
+            is_visit_cancelled: Cell::new(false),
             names: Cell::new(options.presentation.names),
             appearance,
             panels: Panels::new(options),
@@ -221,7 +225,7 @@ impl Component for App {
         if old_composition.is_some_and(|old| old != self.page(ctx).composition()) {
             self.drawing.postpone(ctx);
         }
-        if !self.is_loading() {
+        if !self.is_loading() && !self.is_visit_cancelled.get() {
             self.loading_visit = None;
         }
         if needs_render {
@@ -407,6 +411,7 @@ impl App {
     /// Gives up whatever is still loading, so that the latest request wins instead of the slowest.
     pub(crate) fn cancel_loading(&self) {
         self.job.cancel();
+        self.is_visit_cancelled.set(false);
         self.errands.script.cancel();
         self.examples.cancel_pending();
     }

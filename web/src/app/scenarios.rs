@@ -44,7 +44,7 @@ pub(super) async fn run(
     let progress = scenario_run.progress();
     let mut played = scenario_run.finish(lang)?;
     played.example.id = id;
-    // Finishing and opening the example are both slow.
+    // Finishing is slow, and so is opening the example. This puts them in different frames.
     let is_wanted = runner.checkpoint(|| progress).await;
     Ok(is_wanted.then(|| Box::new(played)))
 }

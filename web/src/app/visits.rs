@@ -13,7 +13,7 @@ use std::rc::Rc;
 use playground_session::lesson::{HandIn, Lesson, LessonProgress, LinkTarget, Navigation, Visit};
 use playground_session::model::exercise::ExerciseInput;
 use playground_session::model::{Scene, Selection};
-use playground_session::session::{Action, Player};
+use playground_session::session::{Action, Player, Session};
 use playground_text::practice;
 use yew::prelude::*;
 
@@ -21,6 +21,7 @@ use super::element_script::ElementScript;
 use super::{App, Msg};
 use crate::page::classroom::{Classroom, Experiment};
 use crate::ui::Tab;
+use crate::ui::lesson_intent::LessonIntent;
 use crate::ui::storage::StorageItem;
 
 const VISIT: StorageItem = StorageItem::session("raft-playground-visit");
@@ -98,7 +99,7 @@ impl App {
     }
 
     /// Parses a visit and keeps its text, which [`App::visit`] returns until the visit's content has loaded.
-    pub(super) fn begin_restoring(&mut self, text: Rc<str>) -> Option<Visit> {
+    fn begin_restoring(&mut self, text: Rc<str>) -> Option<Visit> {
         let visit = Visit::read(&text)?;
         self.loading_visit = Some(text);
         Some(visit)
@@ -132,13 +133,40 @@ impl App {
         self.return_to(ctx, classroom, visit)
     }
 
-    /// Returns to an earlier visit's cluster or example, for the browser's Back and Forward buttons.
-    pub(super) fn return_to(
+    /// Handles the browser's Back and Forward buttons.
+    pub(super) fn on_returned(
         &mut self,
         ctx: &Context<App>,
         classroom: &mut Classroom,
-        visit: Visit,
+        text: Rc<str>,
     ) -> Option<Navigation> {
+        let visit = self.begin_restoring(Rc::clone(&text))?;
+        // The previous history entry may still be loading.
+        self.abandon_opening(&ctx.props().script);
+        classroom.experiment = None;
+        let retry = Msg::User(LessonIntent::Returned(text).into());
+        if let Some(LinkTarget::Recording(code)) = &visit.target
+            && !self.prepare_to_open(ctx, code, Session::prepare_return_to, retry)
+        {
+            return None;
+        }
+        self.return_to(ctx, classroom, visit)
+    }
+
+    /// Restores the changes that the user had made to an example, which has been reopened. Returns what to do next.
+    pub(super) fn resume_experiment(&mut self, ctx: &Context<App>, experiment: &Experiment) -> Option<Action> {
+        let retry = Msg::ExperimentPrepared(experiment.clone());
+        if !self.prepare_to_open(ctx, &experiment.code, Session::prepare_experiment, retry) {
+            self.loading_visit = Some(Rc::clone(&experiment.visit));
+            return None;
+        }
+        self.session.get_mut().leave_example_for(&experiment.code);
+        experiment.is_playing.then_some(Action::Play)
+    }
+
+    /// Returns to an earlier visit's cluster or example.
+    fn return_to(&mut self, ctx: &Context<App>, classroom: &mut Classroom, visit: Visit) -> Option<Navigation> {
+        let text = visit.write().into();
         // Keep the user's own work until its example or puzzle has opened.
         classroom.hand_in = visit.hand_in;
         classroom.awaits_own_attempt = visit.is_own_attempt;
@@ -148,6 +176,7 @@ impl App {
                 example_id: id.clone(),
                 code,
                 is_playing: visit.is_playing,
+                visit: text,
             }),
             _ => None,
         };

@@ -149,7 +149,7 @@ impl Playground {
     #[wasm_bindgen(js_name = restoreVisit)]
     pub fn restore_visit(&self, visit: Option<String>) {
         self.send(Msg::User(LessonIntent::PageReloaded(visit.map(Into::into)).into()));
-        // The script's next call must act on what is restored.
+        // The script's next call must act on what is restored. Only a long history is replayed later, as a job.
         queue::run_now();
     }
 }

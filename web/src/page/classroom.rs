@@ -54,6 +54,8 @@ pub(crate) struct Experiment {
     /// The code of the changed recording.
     pub(crate) code: Rc<str>,
     pub(crate) is_playing: bool,
+    /// The whole visit that it belongs to, which another reload must find while the experiment is being replayed.
+    pub(crate) visit: Rc<str>,
 }
 
 impl Classroom {

@@ -55,6 +55,7 @@ enum Layout {
     Article,
 }
 
+/// The layout and the pictures in it. A render that changes the composition is slow.
 #[derive(PartialEq)]
 pub(crate) struct Composition {
     body_key: String,
@@ -183,7 +184,6 @@ impl Page<'_> {
         format!("{}{:?}", article::shown_parts(self).0, self.layout())
     }
 
-    /// The layout and the pictures in it. Rendering and laying out other ones is slow.
     pub(crate) fn composition(&self) -> Composition {
         Composition {
             body_key: self.body_key(),

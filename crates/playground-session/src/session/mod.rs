@@ -86,6 +86,7 @@ pub use link_replay::{LinkReplay, Replay};
 pub use options::{OPTIONS, parse_election_timeout, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::Player;
 pub use playhead::HistoryId;
+pub use preparing::Destination;
 pub use raft_scenario::Phrase;
 pub use sharing::link_problem;
 pub use speed::{

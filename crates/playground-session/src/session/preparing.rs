@@ -20,6 +20,23 @@ const ADVANCES_PER_PIECE: usize = 10;
 /// The time that a simulation has reached, and the time at which it ends. `None` if it is over.
 type Progress = Option<[Instant; 2]>;
 
+/// A valid code, decoded once for all the pieces.
+#[derive(Debug)]
+pub struct Destination {
+    text: Rc<str>,
+    code: Code,
+}
+
+impl Destination {
+    pub fn decode(text: &str) -> Option<Destination> {
+        let code = Code::decode(text).ok()?;
+        Some(Destination {
+            text: text.into(),
+            code,
+        })
+    }
+}
+
 /// The history of a code that the session is about to open.
 #[derive(Debug)]
 pub(super) struct PreparedCode {
@@ -61,23 +78,16 @@ impl Session {
     }
 
     /// Like [`Session::prepare`], for [`Session::return_to`].
-    pub fn prepare_return_to(&mut self, code: &str) -> Option<Text> {
-        let Code { recording, moment, .. } = Code::decode(code).ok()?;
-        let index = self.bench.clusters.find(&recording, moment)?;
+    pub fn prepare_return_to(&mut self, Destination { code, .. }: &Destination) -> Option<Text> {
+        let index = self.bench.clusters.find(&code.recording, code.moment)?;
         self.bench.clusters.prepare(index).map(describe)
     }
 
     /// Like [`Session::prepare`], for [`Session::leave_example_for`].
-    pub fn prepare_experiment(&mut self, code: &str) -> Option<Text> {
-        // Once a replay has begun, the code need not be decoded for every piece.
-        let is_replaying = self
-            .prepared_code
-            .as_ref()
-            .is_some_and(|prepared| *prepared.code == *code);
-        let progress = if !is_replaying && let Some(index) = self.experiment_in_memory(code) {
-            self.bench.clusters.prepare(index)
-        } else {
-            self.prepare_replay(code)
+    pub fn prepare_experiment(&mut self, Destination { text, code }: &Destination) -> Option<Text> {
+        let progress = match self.experiment_in_memory(code) {
+            Some(index) => self.bench.clusters.prepare(index),
+            None => self.prepare_replay(text),
         };
         progress.map(describe)
     }
@@ -249,22 +259,23 @@ mod tests {
         let mut session = with_long_branches();
         let code = session.code();
         (0..12).for_each(|seed| session.update(Action::Reset { seed }));
-        assert!(std::iter::from_fn(|| session.prepare_return_to(&code)).count() > 1);
+        let destination = Destination::decode(&code).unwrap();
+        assert!(std::iter::from_fn(|| session.prepare_return_to(&destination)).count() > 1);
         assert!(session.return_to(&code));
         assert_eq!((session.code(), session.scene().branches), (code, 4));
     }
 
     #[test]
-    fn an_experiment_stays_prepared_while_its_example_opens() {
+    fn a_reloaded_experiment_is_replayed_once() {
         let mut before = in_example(Session::new(1));
         before.update(Action::Toggle { server: 1 });
         before.update(Action::SeekTo { us: LONG_US });
         let code = before.code();
+        let destination = Destination::decode(&code).unwrap();
 
-        let mut reloaded = Session::new(1);
-        assert!(std::iter::from_fn(|| reloaded.prepare_experiment(&code)).count() > 1);
-        let mut reloaded = in_example(reloaded);
-        assert_eq!(reloaded.prepare_experiment(&code), None);
+        let mut reloaded = in_example(Session::new(1));
+        assert!(std::iter::from_fn(|| reloaded.prepare_experiment(&destination)).count() > 1);
+        assert_eq!(reloaded.prepare_experiment(&destination), None);
         reloaded.leave_example_for(&code);
         assert_eq!(reloaded.code(), code);
     }

@@ -64,13 +64,12 @@ impl Session {
 
     /// Shows the history in a code as if the user had branched off the open example. An invalid code is ignored.
     pub fn leave_example_for(&mut self, code: &str) {
-        if let Some(index) = self.experiment_in_memory(code) {
+        let Ok(decoded) = Code::decode(code) else { return };
+        if let Some(index) = self.experiment_in_memory(&decoded) {
             self.bench.go_to_cluster(index);
         } else if let Some(mut session) = self.take_replayed(code) {
             session.example = std::mem::take(&mut self.example);
             self.take_over(session);
-        } else {
-            return;
         }
         self.example.forget_closed();
         self.in_example(|open, bench| open.recover_bookmark(bench.timeline()));
@@ -78,10 +77,9 @@ impl Session {
     }
 
     /// After the browser's Back and Forward, an experiment is still among the other clusters, with its branches.
-    pub(super) fn experiment_in_memory(&self, code: &str) -> Option<usize> {
-        let Code { recording, moment, .. } = Code::decode(code).ok()?;
+    pub(super) fn experiment_in_memory(&self, code: &Code) -> Option<usize> {
         let clusters = &self.bench.clusters;
-        let index = clusters.find(&recording, moment)?;
+        let index = clusters.find(&code.recording, code.moment)?;
         clusters.home().is_none_or(|(home, _)| home < index).then_some(index)
     }
 
