@@ -179,6 +179,11 @@ impl App {
         }
     }
 
+    /// For input that the playground does not see as a click or a key, such as the browser's Back or pasting a script.
+    pub(crate) fn note_user_input(&self) {
+        self.root.is_led_by_user.set(true);
+    }
+
     /// Yew cannot hold back a render that has begun, so ask this before fetching the new scene.
     pub(super) fn may_postpone_render(&self) -> bool {
         self.root.is_led_by_user.get() && !self.drawing.is_rendering()

@@ -124,8 +124,11 @@ impl App {
         let script = &ctx.props().script;
         let lang = self.ui.locale.lang;
         match msg {
-            // Only the example's own tab is shown as a figure.
-            Msg::LeaveFigure => self.panels.tab = Tab::Story,
+            Msg::LeaveFigure => {
+                // Only the example's own tab is shown as a figure. Its lines would play on unseen.
+                self.panels.tab = Tab::Story;
+                self.act(Action::Pause);
+            }
             Msg::Show(is_shown) => {
                 self.editor = Editor::default();
                 self.panels.is_editing = is_shown;
@@ -197,6 +200,8 @@ impl App {
         });
         self.editor.marked_line = None;
         if let Some(line) = line {
+            self.note_user_input();
+            self.postpone_render(ctx);
             self.open_draft(&ctx.props().script);
             self.seek_to_line(ctx, line);
         }

@@ -135,6 +135,7 @@ impl Playground {
     /// Restores a state that `visit` returned earlier.
     #[wasm_bindgen(js_name = returnTo)]
     pub fn return_to(&self, visit: &str) {
+        self.with_app(App::note_user_input);
         self.send(Msg::User(LessonIntent::Returned(visit.into()).into()));
     }
 
