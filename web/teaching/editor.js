@@ -108,9 +108,8 @@ export class Editor {
     adoptSheet(container, css);
     this.#view = new EditorView({ root: /** @type {ShadowRoot} */ (container.getRootNode()) });
     this.#figurePane = new FigurePane(page, (heading, value) => {
-      const { doc } = this.#view.state;
-      const insert = page.web.withHeading(doc.toString(), heading, value);
-      this.#view.dispatch({ changes: { from: 0, to: doc.length, insert } });
+      const text = this.#view.state.doc.toString();
+      this.#view.dispatch({ changes: changeOfHeader(text, page.web.withHeading(text, heading, value)) });
     });
     const parts = [this.#toolbar, this.#view.dom, this.#panel, this.#warnings, this.#storageAlert, this.#status];
     container.append(html("div", { class: "script-pane" }, ...parts), this.#figurePane.element);
@@ -136,9 +135,10 @@ export class Editor {
     // The user may have closed the editor.
     if (!this.#draft) return;
     this.#page.playground.showEditor(true);
-    this.#playDraft(line);
     // The container is visible once the page has been rendered.
     if (source) requestAnimationFrame(() => this.#view.focus());
+    await afterFrame();
+    if (this.#draft) this.#playDraft(line);
   }
 
   /** @param {string} lang */
@@ -475,4 +475,15 @@ function replaceSelection({ inputType, data, isComposing }, view) {
   if (inputType !== "insertText" || !data || isComposing || view.state.selection.main.empty) return false;
   view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
   return true;
+}
+
+/**
+ * The change from one text to another that leaves their common ending alone, so that CodeMirror need not redraw it.
+ * @type {(before: string, after: string) => import("@codemirror/state").ChangeSpec}
+ */
+function changeOfHeader(before, after) {
+  const shortest = Math.min(before.length, after.length);
+  let kept = 0;
+  while (kept < shortest && before.at(-1 - kept) === after.at(-1 - kept)) kept++;
+  return { from: 0, to: before.length - kept, insert: after.slice(0, after.length - kept) };
 }

@@ -14,6 +14,7 @@ import { kilobytes, secondsAndFrames } from "../../clips/reel.js";
 import { nameOfFile } from "../../element/images/image-file.js";
 import { download } from "../../element/sharing/download.js";
 import { imageOf } from "../../element/sharing/raster.js";
+import { layersOf } from "../../element/sharing/svg-layers.js";
 import { fileTag, wordsOf } from "../../element/words.js";
 import { button, html } from "../../element/dom.js";
 import { afterFrame } from "../../element/pauses.js";
@@ -21,18 +22,21 @@ import { fileNameOf } from "./drafts.js";
 
 /** @typedef {{ title: string, lang: string, canSave: boolean }} Details */
 
+// A larger image, such as a long strip, would freeze a slow phone, so it is drawn on a canvas layer by layer.
+const LAYERS_AT_ONCE = 3;
+
 export class FigurePane {
   element = html("div", { class: "figure-pane" });
   #page;
   #tools = html("div", { class: "tools" });
   #sheet = html("div", { class: "image scroller", tabindex: "0" });
-  #clipFacts = html("div", { class: "clip-facts", "aria-live": "polite" });
+  #clipFacts = html("span", { "aria-live": "polite" });
   #picture = html("select");
   #step = html("select");
   #saveImage = button("primary", "", () => download(this.#file.svg, "image/svg+xml", `${this.#file.name}.svg`));
   #saveClip = button("", "", () => this.#downloadClip());
-  #cancel = button("", "", () => this.#saving?.abort());
-  #animation = new Preview((reason) => this.#showError(reason));
+  #cancel = button("plain", "", () => this.#saving?.abort());
+  #preview = new Preview((reason) => this.#showError(reason));
   /** What the pane shows. `name` lacks the last extension. */
   #file = { name: "", svg: "", script: "", lang: "en" };
   /** The parts in the `show:` line that are not pictures. */
@@ -60,13 +64,14 @@ export class FigurePane {
     });
     this.#step.addEventListener("change", () => setHeading("image", this.#step.value));
     this.#cancel.hidden = true;
-    this.#tools.append(this.#picture, this.#step, this.#saveImage, this.#saveClip, this.#cancel);
-    this.element.append(this.#tools, this.#clipFacts, this.#sheet);
+    this.#tools.append(this.#picture, this.#step, this.#saveImage, this.#saveClip);
+    const facts = html("div", { class: "clip-facts" }, this.#clipFacts, this.#cancel);
+    this.element.append(this.#tools, facts, this.#sheet);
   }
 
   /** Keeps the last image in view, but not for saving, because the script has changed or the pane is hidden. */
   markOutdated() {
-    this.#animation.stop();
+    this.#preview.stop();
     this.#showing.abort();
     this.#allowSaving(false);
   }
@@ -98,9 +103,10 @@ export class FigurePane {
 
       const isClip = image.asksForClip;
       await afterFrame();
+      signal.throwIfAborted();
       const preview = isClip
         ? this.#animate(await image.film({}, { signal, onProgress }), title, signal)
-        : Object.assign(await imageOf(svg), { alt: alternative });
+        : await this.#previewOf(svg, alternative);
       const usage = html("p", {}, wordsOf(lang, editorTexts)(isClip ? "use_clip" : "use_image"));
       const code = html("code", {}, markdown(title, `${file.name}.${isClip ? "gif" : "svg"}`, ""));
       await afterFrame();
@@ -119,6 +125,13 @@ export class FigurePane {
     return new ScriptImage(this.#page.web, script, { theme: "auto", lang: fileTag(lang) }, wordsOf(lang, renderTexts));
   }
 
+  /** @type {(svg: string, alternative: string) => Promise<HTMLElement>} */
+  async #previewOf(svg, alternative) {
+    if (layersOf(svg).length <= LAYERS_AT_ONCE) return Object.assign(await imageOf(svg), { alt: alternative });
+    await this.#preview.show(svg);
+    return Object.assign(this.#preview.canvas, { ariaLabel: alternative });
+  }
+
   /**
    * Plays the frames until the signal aborts, and then frees them.
    * @type {(reel: Awaited<ReturnType<ScriptImage["film"]>>, title: string, signal: AbortSignal) => HTMLElement}
@@ -127,13 +140,12 @@ export class FigurePane {
     if (signal.aborted) reel.free();
     signal.throwIfAborted();
     signal.addEventListener("abort", reel.free);
-    const { canvas } = this.#animation;
+    const { canvas } = this.#preview;
     const words = wordsOf(this.#file.lang, clipTexts);
     this.#clipFacts.textContent = words("clip_facts", ...secondsAndFrames(reel.delays), reel.width, reel.height);
     canvas.ariaLabel = title;
-    if (matchMedia("(prefers-reduced-motion: reduce)").matches)
-      this.#animation.show(reel.frame(reel.delays.length - 1));
-    else this.#animation.play(reel, reel.delays);
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.#preview.show(reel.frame(reel.delays.length - 1));
+    else this.#preview.play(reel, reel.delays);
     return canvas;
   }
 
