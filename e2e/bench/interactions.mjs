@@ -177,9 +177,18 @@ export const PAGE_TOURS = {
     await fromHeader(watch, "Share", "share");
     await watch.click("editing an example", shareItem(watch, "edit"), ".editor .status:not(:empty)");
     await watch.click("the editor's figure", watch.find(".editor button", t("editor.figure")), ".figure-pane code");
-    const subject = watch.host.locator(".figure-pane select").last();
-    await watch.choose("the editor's strip", subject, "strip", ".figure-pane .primary:enabled");
-    await watch.choose("the editor's clip", subject, "clip", ".figure-pane canvas");
+    // The menu ends with the strip and the clip.
+    await watch.host.locator(".figure-pane select").last().focus();
+    await watch.press("the editor's clip", "End", ".figure-pane canvas");
+    await watch.press("the editor's strip", "ArrowUp", ".figure-pane .primary:enabled");
+  },
+
+  async newFigure(watch) {
+    await fromMenu(watch, "a new figure", t("share.draw_figure"), ".figure-pane img");
+    const steps = Array.from({ length: 14 }, (_, nth) => `+100 ms: write x=${nth}; say: Write ${nth}.`);
+    const script = ["version: 2", "title: Writes", "image: strip", "leader: S1", ...steps].join("\n");
+    await watch.find(".cm-content").press("ControlOrMeta+a");
+    await watch.time("pasting a script", () => watch.page.keyboard.insertText(script), ".figure-pane canvas");
   },
 
   async reloaded(watch) {

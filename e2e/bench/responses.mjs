@@ -7,7 +7,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { countFrames, exposeProgramMemory, recordFaults } from "./bench-in-page.mjs";
 import { median, readMainThreadClocks, report } from "./figures.mjs";
 import { CRASH, EMBED_TOURS, PAGE_TOURS } from "./interactions.mjs";
-import { Stopwatch } from "./stopwatch.mjs";
+import { SETTLING_MS, Stopwatch } from "./stopwatch.mjs";
 import { t } from "../support/texts.mjs";
 
 const PHONE = { width: 390, height: 664 };
@@ -38,8 +38,7 @@ async function measureInteractions(site, label, { viewport, slowdown = 1, code }
     for (const [file, tour] of tours) {
       const page = await openPage(site, code ? `${file}#${code}` : file, viewport);
       await page.locator("raft-playground").evaluate((element) => element.play());
-      // The first frames are slow, whatever the reader does.
-      await pause(1_500);
+      await pause(SETTLING_MS);
       const client = await page.context().newCDPSession(page);
       await client.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
       await tour(new Stopwatch(page, longestFrames));

@@ -1,8 +1,12 @@
 // Clicks and types on a page with real input events, and notes the longest frame of each interaction.
 
+import { setTimeout as pause } from "node:timers/promises";
+
 import { startFrameWatch } from "./bench-in-page.mjs";
 
 const TIMEOUT_MS = 5_000;
+/** A page's first frames are slow, whatever the reader does. */
+export const SETTLING_MS = 1_500;
 
 export class Stopwatch {
   longestFrames;
@@ -48,10 +52,6 @@ export class Stopwatch {
     return this.time(name, () => this.page.keyboard.type(text, { delay: 150 }), result);
   }
 
-  choose(name, menu, value, result) {
-    return this.time(name, () => menu.selectOption(value), result);
-  }
-
   /** Reloads the page, which is not timed. */
   async reload() {
     await this.page.reload();
@@ -59,6 +59,7 @@ export class Stopwatch {
       await customElements.whenDefined("raft-playground");
       await element.ready;
     });
+    await pause(SETTLING_MS);
   }
 
   /** Clicks an element, and waits for the file that it saves. */

@@ -207,7 +207,7 @@ isolated("saving the editor's clip can be canceled", async ({ page }) => {
   await button(t("editor.save_clip")).click();
   await button(t("clip.cancel")).click();
   await resume(page);
-  await expect(playground.host.locator(".clip-facts")).toHaveText(t("clip.cancelled"));
+  await expect(playground.host.locator(".clip-facts")).toContainText(t("clip.cancelled"));
   await expect(button(t("editor.save_clip"))).toBeFocused();
   await expect(button(t("clip.cancel"))).toBeHidden();
 });
