@@ -17,7 +17,9 @@ const selected = (tab) => `[role=tab][aria-selected=true][data-name="${tab}"]`;
 export const PAGE_TOURS = {
   async ring(watch) {
     await crashAndRestart(watch);
-    await watch.click("cutting a link", watch.find(".link .link-hit"), ".actions.cut");
+    // A message that is passing would take a click.
+    await watch.host.locator(".link[tabindex='0']").focus();
+    await watch.press("cutting a link", "Enter", ".actions.cut");
     await watch.click("Heal", watch.find(".heal"), ".actions:not(.cut)");
     await watch.click("a server's menu", watch.find(".shape"), ".menu:popover-open", { button: "right" });
     await watch.click("a server's details", watch.find("[role=menuitem]"), ".details");
