@@ -121,6 +121,8 @@ pub enum ServerState {
     HasVoteOnDisk,
     /// It has a snapshot, up to this entry if one is named.
     HasSnapshot(Option<Index>),
+    /// The same for the snapshot that a crash would leave.
+    HasSnapshotOnDisk(Option<Index>),
     /// Its configuration is joint: a membership change is in progress.
     IsJoint,
     Believes(Belief),

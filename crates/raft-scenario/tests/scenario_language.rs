@@ -320,6 +320,9 @@ fn conditions_cover_snapshots() {
     assert_passes(
         "take a snapshot on S1\nexpect S1 has a snapshot up to 1 and S1 took a snapshot and not S2 has a snapshot",
     );
+    assert_passes(
+        "take a snapshot on S1\nexpect not S1 has a snapshot on disk\n+10 ms: expect S1 has a snapshot up to 1 on disk",
+    );
 }
 
 #[test]

@@ -266,7 +266,11 @@ impl ServerState {
         }
 
         if line.accept("a snapshot") {
+            let on_disk_before_index = line.accept("on disk");
             let last = line.after_keyword(&["up to entry", "up to"], Line::index)?;
+            if on_disk_before_index || line.accept("on disk") {
+                return Ok(ServerState::HasSnapshotOnDisk(last));
+            }
             return Ok(ServerState::HasSnapshot(last));
         }
         if line.accept("entry") {

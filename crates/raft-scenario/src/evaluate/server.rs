@@ -69,7 +69,10 @@ impl ServerState {
             Self::HasLease => has_lease(server?, world),
             Self::HasTermAndVoteOnDisk => server?.volatile_state() == (None, None),
             Self::HasVoteOnDisk => vote_of(server?).is_some() && server?.volatile_state() == (None, None),
-            Self::HasSnapshot(last) => has_snapshot(server?, *last),
+            Self::HasSnapshot(last) => {
+                is_snapshot(node.map_or(&*server?.disk().stable().snapshot, Node::snapshot), *last)
+            }
+            Self::HasSnapshotOnDisk(last) => is_snapshot(&server?.disk().stable().snapshot, *last),
             Self::IsJoint => server?.configuration().is_joint(),
             Self::Believes(belief) => belief.is_held_by(server?, polarity, world)?,
             Self::Reaches(who, is_reachable) => {
@@ -174,9 +177,8 @@ fn has_lease(server: &Server, world: &World) -> bool {
     leader.lease.is_some_and(|lease| !lease.is_due(now))
 }
 
-/// Whether the server has a snapshot, which must end at `last` if that is given.
-fn has_snapshot(server: &Server, last: Option<Index>) -> bool {
-    let snapshot = server.node().map_or(&*server.disk().stable().snapshot, Node::snapshot);
+/// Whether a snapshot is more than the empty one that a server starts with. It must end at `last` if that is given.
+fn is_snapshot(snapshot: &raft_core::Snapshot, last: Option<Index>) -> bool {
     match last {
         Some(last) => snapshot.last.index == last,
         None => snapshot.last.index > Index(0),

@@ -56,7 +56,7 @@ impl ServerAspect {
             ServerState::Logged(key, value) => Self::Logged(key.clone(), value.clone()),
             ServerState::Committed(_) | ServerState::CommitIndex(_) => Self::Committed,
             ServerState::HasSnapshot(_) => Self::Snapshots,
-            ServerState::DiskIsStalled | ServerState::IsWriting => Self::Disks,
+            ServerState::DiskIsStalled | ServerState::IsWriting | ServerState::HasSnapshotOnDisk(_) => Self::Disks,
             ServerState::ClockRuns(_) => Self::Clocks,
             ServerState::IsJoint | ServerState::Believes(Belief::Members(_) | Belief::Member(..)) => Self::KnownMembers,
             ServerState::Believes(Belief::Leader(_)) => Self::KnownLeaders,
