@@ -23,7 +23,7 @@ pub enum Interest {
     /// Only if the reader clicks its message.
     Routine,
     /// Also if a line tells of this very step. A new server's empty log rejects the first request as a matter of
-    /// course.
+    /// course, and a repair ends with a match.
     IfTold,
     /// Also if a line begins with the voter. Its log equals the candidate's, but another server's is newer.
     IfNamed,
@@ -213,7 +213,7 @@ impl Arrival {
             Reason::EntriesAccepted { .. } if !self.follows_rejection(earlier) => {
                 return Some((previous, Verdict::Passes, Interest::Routine));
             }
-            Reason::EntriesAccepted { .. } => (previous, Verdict::Passes),
+            Reason::EntriesAccepted { .. } => return Some((previous, Verdict::Passes, Interest::IfTold)),
             _ => return None,
         };
         Some((check, verdict, Interest::Notable))

@@ -41,25 +41,26 @@ pub(super) fn sent<'a>(flights: &'a [Flight], happening: &Happening) -> impl Ite
     sent.into_iter()
 }
 
-/// The IDs of all the messages that belong to some happenings. With a cause come the rest of its broadcast, or the
-/// other replies of its kind.
+/// A happening's cause, with the rest of its broadcast, or with the other replies of its kind.
+pub(super) fn causes<'a>(flights: &'a [Flight], happening: &Happening) -> impl Iterator<Item = &'a Flight> + use<'a> {
+    let cause = cause(flights, happening);
+    flights.iter().filter(move |flight| match cause {
+        Some(cause) if cause.kind.is_reply() => {
+            (flight.kind, flight.receiver) == (cause.kind, cause.receiver)
+                && flight.from_us <= cause.to_us
+                && cause.from_us <= flight.to_us
+        }
+        Some(cause) => (flight.kind, flight.sender, flight.from_us) == (cause.kind, cause.sender, cause.from_us),
+        None => false,
+    })
+}
+
+/// The IDs of all the messages that belong to some happenings.
 pub(super) fn related(flights: &[Flight], happenings: &[&Happening]) -> Vec<u64> {
     let mut ids = Vec::new();
     for happening in happenings {
-        ids.extend(sent(flights, happening).map(|flight| flight.id));
-        let Some(cause) = cause(flights, happening) else {
-            continue;
-        };
-        let is_sibling = |flight: &&Flight| {
-            if cause.kind.is_reply() {
-                (flight.kind, flight.receiver) == (cause.kind, cause.receiver)
-                    && flight.from_us <= cause.to_us
-                    && cause.from_us <= flight.to_us
-            } else {
-                (flight.kind, flight.sender, flight.from_us) == (cause.kind, cause.sender, cause.from_us)
-            }
-        };
-        ids.extend(flights.iter().filter(is_sibling).map(|flight| flight.id));
+        let own = sent(flights, happening).chain(causes(flights, happening));
+        ids.extend(own.map(|flight| flight.id));
     }
     ids.sort_unstable();
     ids.dedup();

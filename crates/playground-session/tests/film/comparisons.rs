@@ -85,7 +85,7 @@ fn a_repair_and_a_missing_rule_are_seen() {
     let repair = results(&watch_after(&mut at_stop("commit-own-term-only", 2), Action::NextStop));
     for expected in [
         "S3: term 2 > term 1, newer: will vote",
-        "S2: term 2 ≠ term 1, no match: rejected",
+        "S4: S5 ≠ S1, already voted: rejected",
         "S2: term 2 ≠ term 1, conflict: replaced",
     ] {
         assert!(repair.iter().any(|result| result == expected), "{repair:?}");
@@ -138,6 +138,21 @@ fn of_several_rejections_a_line_shows_the_one_on_the_entry_that_it_names() {
     let (line, result) = comparisons(&watch_after(&mut Session::new(1), open)).pop().unwrap();
     assert!(line.contains("entry 3"), "{line}");
     assert_eq!(result, "S1: term 3 ≠ term 1, no match: rejected");
+}
+
+#[test]
+fn a_rejection_is_shown_under_its_own_line_but_not_under_the_copy_that_follows() {
+    let gap = "at 0 ms: crash S3; write x=1 by c1 to S1\n+50 ms: restart S3\n  narrate: S3 restarts.\n";
+    let shown = |ending: &str| results(&watch_script(&format!("{gap}{ending}\n+1 ms: say: Done.")));
+    assert_eq!(
+        shown("when S3 rejected the entries of S1\n  narrate: S3 rejects S1."),
+        ["S3: term 1 ≠ none, missing: rejected"]
+    );
+    assert_eq!(
+        shown("when S3 logged x=1\n  narrate: S3 gets x=1 from S1."),
+        ["S3: term 1 = term 1, match: accepted"]
+    );
+    assert_eq!(shown("+200 ms:\n  narrate: S3 gets x=1 from S1."), [""; 0]);
 }
 
 #[test]

@@ -1,15 +1,16 @@
-//! Chooses the decisions that are seen being made under a line.
+//! Chooses the decisions that are seen being made under a line: those that are its own event, or directly cause it. A
+//! line without an event has none.
 
-use std::cmp::Reverse;
 use std::mem::discriminant;
 
-use playground_model::{Actor, Check, Comparison, Focus, Layer, Layers, Target, Verdict};
+use playground_model::{Actor, Check, Comparison, Layers, Target};
 use playground_view::decisions::{Decision, Interest};
 use playground_view::explain::happening::{Happening, What};
 use raft_sim::Moment;
 
 use super::{Beat, Draft};
-use crate::director::cue::{Footage, just_before};
+use crate::director::cue::Footage;
+use crate::director::flights;
 
 /// The picture waits for each comparison, so a line has no more than this many.
 const COMPARISONS_MAX: usize = 3;
@@ -27,50 +28,29 @@ pub(crate) struct ShownDecision {
 /// Gives a beat its decisions, and keeps their requests and replies from receding.
 pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Layers) {
     let Some(focus) = &mut beat.focus else { return };
-    let stretch = footage
-        .happenings_between(draft.before.min(beat.from), beat.rest)
-        .iter();
-    let mut own: Vec<&Happening> = stretch
-        .filter(|happening| draft.moments.contains(&happening.moment) || happening.deletes_entries())
-        .collect();
-    if draft.moments.is_empty() {
-        own.clear();
-    }
+    let mut own = footage.happenings_between(draft.before, draft.last).to_vec();
+    own.retain(|happening| draft.moments.contains(&happening.moment));
+    let is_by_named = |decision: &&Decision| focus.names(Actor::Server(decision.comparison.receiver));
+    let first_named = focus.targets.targets().next();
+    let is_meant = |decision: &&Decision| {
+        // A generated line leaves its cause to the line before.
+        let may_be_cause = match decision.interest {
+            Interest::Notable => draft.is_authored,
+            Interest::IfNamed => draft.is_authored && first_named == Some(Target::Server(decision.comparison.receiver)),
+            Interest::IfTold | Interest::Routine => false,
+        };
+        own.iter()
+            .any(|happening| is_event(decision, happening) || (may_be_cause && is_cause(decision, happening, footage)))
+    };
     let mut meant: Vec<&Decision> = footage
         .decisions
         .iter()
         .filter(|decision| beat.from < decision.moment && decision.moment <= beat.rest)
         .filter(|decision| decision.comparison.is_visible(layers))
-        .filter(|decision| {
-            draft.moments.contains(&decision.moment) || (draft.is_authored && involves(focus, decision, &own))
-        })
+        .filter(is_meant)
         .collect();
-    // A line without any subject is about one server's requests at most. Otherwise it sums up a longer time.
-    let is_summary = meant
-        .iter()
-        .any(|other| other.comparison.sender != meant[0].comparison.sender);
-    if is_summary && focus.targets.targets().next().is_none() {
-        return;
-    }
-    let is_by_named = |decision: &&Decision| focus.names(Actor::Server(decision.comparison.receiver));
-    let has_named_receivers = meant.iter().any(is_by_named);
-    if has_named_receivers {
-        meant.retain(is_by_named);
-    }
-    rank(&mut meant, focus, footage);
-    if !has_named_receivers && let Some(&&first) = meant.first() {
-        // One receiver stands for all. Only a repair has several stages.
-        let is_stage = |decision: &Decision| {
-            matches!(
-                decision.comparison.check,
-                Check::PreviousEntry { .. } | Check::Conflict { .. }
-            )
-        };
-        meant.retain(|&other| {
-            *other == first
-                || (is_stage(&first) && is_stage(other) && other.comparison.receiver == first.comparison.receiver)
-        });
-    }
+    // One receiver stands for all with the same result.
+    meant.sort_by_key(|decision| (!is_by_named(decision), decision.comparison.receiver));
 
     beat.decisions = distinct(meant)
         .into_iter()
@@ -93,79 +73,17 @@ pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Lay
     }
 }
 
-/// Whether a written line is about a decision in its stretch. The decision must involve what the line highlights, and
-/// lead to one of the line's `own` happenings if there are any. Naming both parties can make up for the latter.
-fn involves(focus: &Focus, decision: &Decision, own: &[&Happening]) -> bool {
-    let comparison = decision.comparison;
-    let [names_sender, names_receiver] =
-        [comparison.sender, comparison.receiver].map(|id| focus.names(Actor::Server(id)));
-    let first_server = focus
-        .targets
-        .targets()
-        .find(|target| matches!(target, Target::Server(_)));
-    let begins_with_receiver = first_server == Some(Target::Server(comparison.receiver));
-    let is_on_entry = is_on_named_entry(focus, &comparison);
-    let is_highlighted = match decision.interest {
-        Interest::Notable => names_sender || names_receiver || is_on_entry || focus.targets.targets().next().is_none(),
-        Interest::IfNamed => begins_with_receiver,
-        Interest::IfTold | Interest::Routine => false,
-    };
-    let is_between_named = match comparison.check {
-        Check::Vote { .. } | Check::PreviousEntry { .. } | Check::Conflict { .. } | Check::Commit { .. } => {
-            names_sender && begins_with_receiver
-        }
-        Check::LastTerms { .. } | Check::Lengths { .. } | Check::Terms { .. } => names_sender && names_receiver,
-    };
-    let is_cause = own.is_empty() || own.iter().any(|happening| leads_to(decision, happening));
-    is_highlighted && (is_cause || is_between_named)
+/// Whether a happening is what a decision has decided. A leader steps down because of a request's term, whatever it
+/// then compares, unless the step also deletes its entries.
+fn is_event(decision: &Decision, happening: &Happening) -> bool {
+    let only_steps_down = matches!(happening.what, What::StepsDown { .. }) && !happening.deletes_entries();
+    decision.moment == happening.moment && !only_steps_down
 }
 
-fn is_on_named_entry(focus: &Focus, comparison: &Comparison) -> bool {
-    comparison
-        .slot()
-        .is_some_and(|index| focus.targets.has(Target::Index(index)))
-}
-
-fn leads_to(decision: &Decision, happening: &Happening) -> bool {
-    let comparison = decision.comparison;
-    let [is_by_sender, is_by_receiver] =
-        [comparison.sender, comparison.receiver].map(|id| happening.who.contains(&Actor::Server(id)));
-    let is_about_vote = comparison.kind.layer() == Layer::Elections;
-    let is_refused = comparison.verdict == Verdict::Fails;
-    match (&happening.what, comparison.check) {
-        (victory, _) if victory.is_victory() => is_by_sender && is_about_vote && !is_refused,
-        (What::Campaigns { .. } | What::AsksForPreVotes, _) => is_by_sender && is_about_vote,
-        (What::StepsDown { .. } | What::AdoptsTerm { .. }, Check::Terms { .. }) => is_by_sender,
-        (What::GoesBack { .. } | What::SendsSnapshot, Check::PreviousEntry { .. }) => is_by_sender,
-        (What::Appends(_) | What::Overwrites | What::Applies, Check::PreviousEntry { .. } | Check::Conflict { .. }) => {
-            is_by_receiver
-        }
-        _ => false,
-    }
-}
-
-/// Sorts the decisions by receiver. First comes one that loses entries, and then the one with the most different
-/// results, so that a repair is seen whole. Of one receiver's decisions, those on an entry that the line names lead.
-fn rank(decisions: &mut [&Decision], focus: &Focus, footage: &Footage) {
-    let all = decisions.to_vec();
-    decisions.sort_by_cached_key(|decision| {
-        let receiver = decision.comparison.receiver;
-        let mut own: Vec<_> = all
-            .iter()
-            .filter(|other| other.comparison.receiver == receiver)
-            .collect();
-        let mut happenings = own
-            .iter()
-            .flat_map(|own| footage.happenings_between(just_before(own.moment), own.moment));
-        let loses_entries = happenings.any(Happening::deletes_entries);
-        own.dedup_by(|one, other| have_same_result(&one.comparison, &other.comparison));
-        let is_named = is_on_named_entry(focus, &decision.comparison);
-        (
-            Reverse((loses_entries, own.len().min(COMPARISONS_MAX))),
-            receiver,
-            !is_named,
-        )
-    });
+/// Whether the reply with which a server has decided is among those that bring a happening about.
+fn is_cause(decision: &Decision, happening: &Happening, footage: &Footage) -> bool {
+    flights::causes(&footage.flights, happening)
+        .any(|reply| reply.decided_at_step == Some(decision.moment.step) && reply.to_us <= happening.moment.at.0)
 }
 
 /// The first of the `ranked` decisions for each result, in the order in which they are made.
