@@ -21,6 +21,9 @@ crate::texts! {
     fails_to_write(who: List) = "A disk write fails, so {who} {who|stops|stop}.", "写盘失败，{who} 随即停止运行。";
     loses_disk(who: List) = "{who} {who|loses|lose} everything on {who|its disk|their disks}.", "{who} 磁盘上的数据全部丢失。";
     restarts(who: List) = "{who} {who|restarts|restart}.", "{who} 重启。";
+    reboots(who: List) = "{who} {who|crashes|crash} and {who|restarts|restart} right away.", "{who} 宕机，随即重启。";
+    restarts_without_snapshot(who: List) = "{who} {who|restarts|restart} without {who|its unsaved snapshot|their unsaved snapshots}.",
+        "{who} 重启，没落盘的快照丢了。";
     restarts_empty(who: List) = "{who} {who|restarts|restart} with an empty disk.", "{who} 重启，磁盘是空的。";
     restarts_without(who: List, things: List) = "{who} {who|restarts|restart} without {things}.", "{who} 重启，没落盘的{things}丢了。";
     restarts_without_unsaved_vote(who: List) = "{who} {who|restarts|restart} without {who|its unsaved vote|their unsaved votes}.",
@@ -34,6 +37,11 @@ crate::texts! {
         "{who} 的时钟被拨快 {us:ms} ms。";
     clock_jumps_back(who: List, us) = "The {who|clock|clocks} on {who} {who|jumps|jump} back by {us:ms} ms.",
         "{who} 的时钟被拨慢 {us:ms} ms。";
+    clock_runs_fast(who: List, ppm) = "The {who|clock|clocks} on {who} now {who|runs|run} {ppm:%}% fast.", "{who} 的时钟走快 {ppm:%}%。";
+    clock_runs_slow(who: List, ppm) = "The {who|clock|clocks} on {who} now {who|runs|run} {ppm:%}% slow.", "{who} 的时钟走慢 {ppm:%}%。";
+    clock_is_right(who: List) = "The {who|clock|clocks} on {who} {who|is|are} accurate again.", "{who} 的时钟恢复准确。";
+    disk_takes(who: List, time: Text) = "{who} {who|takes|take} {time} per disk write from now on.", "{who} 现在每次写盘要用 {time}。";
+    will_fail_to_write(who: List) = "The next disk write on {who} will fail.", "{who} 的下一次写盘将会失败。";
     is_asked(who: List, request: Text) = "{who} is asked to {request}.", "{who} 收到请求：{request}。";
     refuses(who: List, request: Text) = "{who} refuses to {request}.", "{who} 拒绝{request}。";
     refuses_because(who: List, request: Text, reason: Text) = "{who} refuses to {request}: {reason}.",
@@ -57,6 +65,13 @@ crate::texts! {
     links_are_cut = "Several links are cut.", "几条链路断开。";
     links_change = "The connections between the servers change.", "节点之间的连通情况变了。";
     link_takes(who: List, whom: List, time: Text) = "Messages from {who} to {whom} now take {time}.", "{who} 发往 {whom} 的消息现在要走 {time}。";
+    link_takes_both_ways(who: List, whom: List, time: Text) = "Messages from {who} to {whom}, and back, now take {time}.",
+        "{who} 与 {whom} 之间的消息现在要走 {time}。";
+    several_links_take(time: Text) = "Messages on several links now take {time}.", "几条链路上的消息现在要走 {time}。";
+    link_fails(who: List, whom: List, fault: Text) = "On the way from {who} to {whom}, {fault}.", "从 {who} 到 {whom}，{fault}。";
+    link_fails_both_ways(who: List, whom: List, fault: Text) = "On the way from {who} to {whom}, and back, {fault}.",
+        "{who} 与 {whom} 之间，{fault}。";
+    several_links_fail(fault: Text) = "On several links, {fault}.", "在几条链路上，{fault}。";
     are_lost(who: List, whom: List) = "Messages from {who} to {whom} are lost.", "{who} 发给 {whom} 的消息丢失。";
     is_lost(who: List, whom: List) = "A message from {who} to {whom} is lost.", "{who} 发给 {whom} 的一条消息丢失。";
     is_delayed(who: List, whom: List) = "The network delays a message from {who} to {whom}.", "{who} 发给 {whom} 的一条消息被延迟。";
@@ -75,7 +90,10 @@ crate::texts! {
 
     time_passes(ms) = "{ms} ms {ms|passes|pass}.", "过了 {ms} ms。";
     other_servers(count) = "{count} other servers", "另外 {count} 个节点";
+    and_then(line: Text, next: Text) = "{line} {next}", "{line}{next}";
     and_deletes(line: Text, things: List) = "{line} That deletes {things}.", "{line}{things}因此被删除。";
+    and_retried(line: Text, things: List) = "{line} But {things|a retry|retries} of {things} {things|has|have} been committed.",
+        "{line}不过 {things} 已通过重试提交。";
 
     // Clients.
 
@@ -102,6 +120,8 @@ crate::texts! {
     redirects(who: List, whom: List, leader) = "{who} is not the leader and redirects {whom} to {leader:name}.",
         "{who} 不是 Leader，让 {whom} 改找 {leader:name}。";
     turns_away(who: List, whom: List) = "{who} tells {whom} to try again.", "{who} 让 {whom} 重试。";
+    refuses_during_transfer(who: List, whom: List) = "{who} refuses {whom}, because a leader takes no writes during a transfer.",
+        "移交领导权期间不接受写入，{who} 拒绝 {whom}。";
     retries(who: List, whom: List) = "{who} {who|gets|get} no reply and {who|tries|try} {whom}.", "{who} 等不到响应，向 {whom} 重试。";
     checks_leadership(who: List) = "Before answering, {who} checks that it is still the leader.", "{who} 先确认自己仍是 Leader，再响应。";
     holds_read(who: List) = "{who} holds the read until it commits an entry from its term.", "{who} 要等本任期有条目提交，才处理读请求。";
@@ -179,6 +199,8 @@ crate::texts! {
         "{who} 删除{things}，换成 {whom} 的条目。";
     rejects_old_leader(who: List, term, whom: List) = "{who} {who|is|are} in term {term} and {who|rejects|reject} {whom}.",
         "{who} 已在任期 {term}，拒绝 {whom}。";
+    rejects_late_message(who: List, whom: List, term) = "{who} {who|rejects|reject} a late message that {whom} sent in term {term}.",
+        "{whom} 在任期 {term} 发出的消息迟到了，{who} 拒绝。";
     rejects_gap(who: List, index, whom: List) = "{who} {who|lacks|lack} entry {index} and {who|rejects|reject} {whom}’s request.",
         "{who} 缺少条目 {index}，拒绝 {whom} 的请求。";
     rejects_conflict(who: List, index, whom: List) = "{who} {who|has|have} a different entry {index} and {who|rejects|reject} {whom}’s request.",
@@ -209,12 +231,13 @@ crate::texts! {
     learns_removal(who: List) = "{who} {who|learns|learn} that {who|it is|they are} no longer in the cluster.", "{who} 得知自己已被移出集群。";
     abandons_transfer(who: List, whom: List) = "{who} gives up on the transfer to {whom}.", "{who} 放弃向 {whom} 移交领导权。";
     takes_snapshot(who: List, index) = "{who} {who|takes|take} a snapshot up to entry {index}.", "{who} 生成快照，截至条目 {index}。";
+    take_snapshots(who: List) = "{who} each take a snapshot.", "{who} 各自生成快照。";
     sends_snapshot(who: List, whom: List) = "{who} sends {whom} its snapshot in place of compacted entries.",
         "条目已被压缩，{who} 改向 {whom} 发送快照。";
     installs_snapshot(who: List, index) = "{who} {who|installs|install} the snapshot, up to entry {index}.", "{who} 安装快照，截至条目 {index}。";
     steps_down_for_snapshot(who: List) = "{who} steps down and installs the snapshot.", "{who} 退位，安装快照。";
 
-    // What the user has caused in free play.
+    // Upshots: what a happening means in the light of earlier ones.
 
     queues(who: List, things: List) = "{who} is still waiting for a reply, so its request {things} is queued.",
         "{who} 还在等响应，对 {things} 的请求先排队。";
@@ -225,6 +248,8 @@ crate::texts! {
         "{who} 联系不上过半节点，选举一再失败。";
     keeps_failing_in_step(who: List) = "Elections keep failing: {who} {who|times|time} out after the same fixed wait.",
         "选举接连失败：{who} 又等了同样长的时间就超时。";
+    pre_votes_keep_failing(who: List) = "{who} {who|keeps|keep} asking for pre-votes, but {who|gets|get} too few.",
+        "{who} 一再发起预投票，始终不过半。";
     catches_up(who: List, whom: List) = "{who} {who|catches|catch} up on the missed entries from {whom}.",
         "{who} 追上来了：{whom} 补发了缺少的条目。";
     catches_up_without_snapshot(who: List, whom: List) =

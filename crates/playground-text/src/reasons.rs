@@ -142,9 +142,14 @@ crate::texts! {
     /// Explains entries that a follower replaces.
     conflict(from) = "The old entries conflicted with {from:name}’s log: same index, different term.",
         "它们与 {from:name} 的日志冲突：索引相同，任期不同。";
+    committed_as_retry(why: Text, writes: Vec<Text>) =
+        "{why} They were never committed, but {writes|a retry|retries} of {writes} {writes|has|have} been.",
+        "{why}被删除的条目从未提交，但 {writes} 已通过重试提交。";
     never_committed(why: Text) = "{why} They were never committed, so it is safe to delete them.", "{why}被删除的条目从未提交，所以可以丢弃。";
 
     // These explain rejected entries.
+    arrived_late(from, term) = "The message was late: {from:name} has moved on to term {term}.",
+        "这是一条迟到的消息，{from:name} 已进入任期 {term}。";
     leader_in_lower_term(from, mine, theirs) = "{from:name} sent the message in term {theirs}, but this server had already reached term {mine}.",
         "{from:name} 的消息发自任期 {theirs}，而它已经进入任期 {mine}。";
     previous_missing(previous_index, last) = "The leader’s message starts after entry {previous_index}, but the follower’s log ends with entry {last}.",
@@ -219,6 +224,7 @@ crate::texts! {
     term_and_vote_lost(term, candidate) = "Term {term} and its vote for {candidate:name} were not on disk yet, so both are lost.",
         "任期 {term} 和投给 {candidate:name} 的选票尚未落盘，也丢失了。";
     term_lost(term) = "Term {term} was not on disk yet and is lost.", "任期 {term} 尚未落盘，也丢失了。";
+    snapshot_lost(last) = "Its snapshot up to entry {last} was not on disk yet and is lost.", "截至条目 {last} 的快照尚未落盘，也丢失了。";
     vote_lost(candidate) = "Its vote for {candidate:name} was not on disk yet and is lost.", "投给 {candidate:name} 的选票尚未落盘，也丢失了。";
 
     /// Explains a restart.

@@ -8,6 +8,7 @@ mod decisions;
 mod folding;
 mod lead_in;
 mod narration;
+mod outcomes;
 mod selection;
 
 use std::collections::BTreeSet;
@@ -198,13 +199,10 @@ pub(super) fn poses(footage: &Footage, beats: &[Beat], stop: Moment) -> Vec<Mome
 }
 
 impl Draft {
-    /// The line about one or more like happenings, or about a whole write.
+    /// The line about one or more like happenings, or about a whole write or reboot.
     fn of(group: &[&Happening], footage: &Footage, layers: Layers) -> Draft {
         let (first, last) = (group[0], group[group.len() - 1]);
-        let mut joined = first.clone();
-        for later in group[1..].iter().filter(|later| first.can_join(later)) {
-            joined.join(later);
-        }
+        let mut joined = folding::joined(group);
         let commit = group
             .iter()
             .rfind(|later| !first.what.commits_writes() && later.what.commits_writes());
@@ -215,9 +213,13 @@ impl Draft {
             };
             joined.entries.clone_from(&commit.entries);
         }
+        let text = match folding::reboot(group) {
+            Some([crashes, restarts]) => crashes.line_of_reboot(&restarts, layers),
+            None => joined.line(layers),
+        };
         let Moment { at, .. } = first.moment;
         Draft {
-            text: joined.line(layers),
+            text,
             focus: Focus {
                 targets: joined.targets().collect(),
                 protagonist: protagonist(&[&joined]),

@@ -16,9 +16,9 @@ fn elections_that_nobody_can_win_still_make_a_short_clip() {
     let mut clip = Clip::of_session(&mut session, Lang::En);
     let reel = default_film(&mut clip);
 
-    // The clip shows a failed election and the next attempt, rather than ending at the crashes.
+    // The clip shows a failed election and that more follow, rather than ending at the crashes.
     let lines: Vec<String> = captions(&mut clip, &reel).into_iter().map(|(line, _)| line).collect();
-    for words in ["term 2", "tries again"] {
+    for words in ["term 2", "cannot reach a majority"] {
         assert!(lines.iter().any(|line| line.contains(words)), "{lines:?}");
     }
     assert!(reel.delays_ms().sum::<u64>() <= 30_000);

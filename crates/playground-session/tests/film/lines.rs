@@ -97,6 +97,10 @@ fn shows_event(line: &Text, scenes: &[Rc<Scene>]) -> bool {
     let (first, last) = (&scenes[0], &scenes[scenes.len() - 1]);
     let [who, whom] = ["who", "whom"].map(|parameter| actors(&text, parameter));
     let servers = || who.iter().filter_map(|actor| actor.server());
+    if is_reboot(line) {
+        let was_down = |id| scenes.iter().any(|scene| server(scene, id).role == Role::Crashed);
+        return servers().all(|id| was_down(id) && server(last, id).role != Role::Crashed);
+    }
     if let Some(has_happened) = effect(&text) {
         return servers().all(|id| {
             let (before, after) = (server(first, id), server(last, id));
@@ -139,18 +143,37 @@ fn shows_event(line: &Text, scenes: &[Rc<Scene>]) -> bool {
             sends(|message| matches!(&message.cargo, Cargo::Refusal(why) if why.text(Lang::En) == "log behind"))
         }
         "denies_old_term" | "denies_second_vote" => sends(|message| matches!(message.cargo, Cargo::Refusal(_))),
-        "confirms_writes" | "answers" | "answers_late" | "answers_stale" | "answers_wrongly" | "redirects"
-        | "turns_away" => whom
+        "confirms_writes"
+        | "answers"
+        | "answers_late"
+        | "answers_stale"
+        | "answers_wrongly"
+        | "redirects"
+        | "turns_away"
+        | "refuses_during_transfer" => whom
             .iter()
             .all(|&client| who.iter().any(|&server| arrives(server, client))),
         "ignores_outsider" => who.iter().all(|&server| arrives(whom[0], server)),
-        "splits" | "regroups" | "is_isolated" | "is_reconnected" | "cut_between" | "cut_one_way" | "healed_between"
-        | "healed_one_way" | "link_takes" => first.links != last.links,
+        "splits"
+        | "regroups"
+        | "is_isolated"
+        | "is_reconnected"
+        | "cut_between"
+        | "cut_one_way"
+        | "healed_between"
+        | "healed_one_way"
+        | "link_takes"
+        | "link_takes_both_ways"
+        | "several_links_take" => first.links != last.links,
         // The story ascribes what is done to a server to the operator or the cluster.
         _ => news().any(|told| {
             who.is_empty() || who.contains(&told.who) || matches!(told.who, Actor::Operator | Actor::Cluster)
         }),
     }
+}
+
+fn is_reboot(line: &Text) -> bool {
+    matches!(line.name(), "reboots" | "and_then")
 }
 
 /// The line without additions such as "With the rule off".
@@ -190,7 +213,7 @@ fn stays_true(line: &Line, is_authored: bool) -> bool {
             let mut roles: Vec<Role> = present.map(|scene| server(scene, id).role).collect();
             roles.dedup();
             let is_election = roles.ends_with(&[Role::Candidate, Role::Leader]);
-            roles.len() <= 2 || is_authored && (roles.len() == 3 || is_election)
+            roles.len() <= 2 + usize::from(is_authored || is_reboot(&line.text)) || is_authored && is_election
         })
 }
 

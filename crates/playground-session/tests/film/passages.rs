@@ -54,8 +54,8 @@ fn a_goal_of_the_embedding_page_is_reached_through_its_instructions() {
     let viewing = watch(&mut session, |_, _| false);
 
     assert_eq!(
-        viewing.texts()[..2],
-        [format!("S{leader} crashes."), format!("S{leader} restarts.")]
+        viewing.texts()[0],
+        format!("S{leader} crashes and restarts right away.")
     );
     assert_eq!(session.take_wait(), Some(Wait::Reached));
     assert_eq!(session.recorded().0.commands, commands);

@@ -131,6 +131,7 @@ const STANDARD_TEXTS: &[&str] = &[
     "because client_will_retry",
     "because client_wrote",
     "because committed_and_applied",
+    "because committed_as_retry",
     "because deletion_lost",
     "because disk_is_busy",
     "because election_timed_out",

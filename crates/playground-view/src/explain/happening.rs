@@ -18,7 +18,7 @@ use playground_text::Text;
 use raft_core::Rule;
 use raft_sim::{Moment, Property};
 
-pub use links::LinkChange;
+pub use links::{LinkChange, LinkSetting, LinkValue};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Happening {
@@ -28,6 +28,8 @@ pub struct Happening {
     pub whom: Vec<Actor>,
     /// The names of the entries, requests or answers.
     pub things: Vec<Text>,
+    /// Those of the deleted `things` whose retries have been committed.
+    pub retried: Vec<Text>,
     /// The entries to point at.
     pub entries: Vec<Target>,
     /// A guarantee that the step violates, if `what` does not say so itself.
@@ -49,6 +51,7 @@ pub enum What {
     Restarts,
     RestartsEmpty,
     RestartsWithoutVote,
+    RestartsWithoutSnapshot,
     RestartsInOlderTerm(u64),
     Pauses,
     Resumes,
@@ -62,8 +65,13 @@ pub enum What {
     /// The request, and the reason if it has a short form.
     Refuses(Text, Option<Text>),
     Links(LinkChange),
-    /// With the time that a message takes.
-    LinkTakes(Text),
+    SetsLinks(LinkSetting),
+    ClockDrifts {
+        ppm: i64,
+    },
+    /// With the time that a write takes.
+    DiskTakes(Text),
+    WillFailToWrite,
     SwitchesOptions {
         on: bool,
     },
@@ -72,7 +80,7 @@ pub enum What {
     },
     /// With the new election timeout, if that is what changes.
     GetsSettings(Option<Text>),
-    /// Any other setting, with the story's words for it. These describe a state, so they are in the present tense.
+    /// A setting for all links or all disks, with the story's words for it, which are in the present tense.
     Sets(Text),
 
     // Messages.
@@ -101,6 +109,7 @@ pub enum What {
         leader: u64,
     },
     TurnsAway,
+    RefusesDuringTransfer,
     Retries,
     ChecksLeadership,
     HoldsRead,
@@ -150,6 +159,10 @@ pub enum What {
     RejectsOldLeader {
         term: u64,
     },
+    /// The sender has since left the `term` of its message.
+    RejectsLateMessage {
+        term: u64,
+    },
     RejectsGap {
         index: u64,
     },
@@ -175,7 +188,8 @@ pub enum What {
     LearnsRemoval,
     AbandonsTransfer,
     TakesSnapshot {
-        index: u64,
+        /// `None` if several servers take snapshots that end at different entries.
+        index: Option<u64>,
         is_ordered: bool,
     },
     SendsSnapshot,
@@ -185,7 +199,8 @@ pub enum What {
         steps_down: bool,
     },
 
-    // Upshots, which only free play tells.
+    // Upshots.
+    PreVotesKeepFailing,
     SplitsVote,
     CatchesUp {
         /// Whether the leader's snapshot covers some of the entries.
@@ -301,16 +316,17 @@ impl What {
             Answers(Answer::Stale | Answer::Wrong) | FailsToWrite | Resigns | CommitsLostCopy => Weight::Essential,
             Answers(Answer::Late) => Weight::Stage,
             // These often only set the stage.
-            LinkTakes(_) | Sets(_) | GetsSettings(_) => Weight::TurningPoint,
+            setting if setting.is_setting() || matches!(setting, GetsSettings(_)) => Weight::TurningPoint,
             action if action.is_action() => Weight::Essential,
             IsDropped { is_notable: true } | IsDelayed | IsDuplicated => Weight::TurningPoint,
             Wins { .. } | StepsDown { .. } | LosesQuorum | Overwrites | HoldsCommit => Weight::TurningPoint,
             Commits(Load::Writes | Load::Members) | CommitsWithNoOp { .. } | LeavesJoint => Weight::TurningPoint,
             Answers(_) | Denies(Denial::LogBehind | Denial::ReportBehind) => Weight::TurningPoint,
-            Denies(Denial::LeaderAlive | Denial::Leading | Denial::Caution | Denial::Late) => Weight::TurningPoint,
+            Denies(Denial::LeaderAlive | Denial::Leading | Denial::Caution) => Weight::TurningPoint,
             InstallsSnapshot { .. } | LearnsRemoval | AbandonsTransfer | AdoptsTerm { .. } => Weight::TurningPoint,
             SplitsVote | CatchesUp { .. } => Weight::TurningPoint,
             Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => Weight::Stage,
+            PreVotesKeepFailing => Weight::Stage,
             Replicates(_) | ConfirmsWrites | Retries | SendsSnapshot | IgnoresOutsider => Weight::Stage,
             ChecksLeadership | HoldsRead | UsesLease => Weight::Stage,
             HearsHeartbeat | AreLost | IgnoresOldMessage { .. } | Denies(Denial::Rival) => Weight::Routine,
@@ -324,16 +340,15 @@ impl What {
     pub fn is_action(&self) -> bool {
         use What::*;
         self.changes_cluster()
+            || self.is_setting()
             || matches!(
                 self,
                 ClockJumps { .. }
                     | IsAsked(_)
                     | Refuses(..)
-                    | LinkTakes(_)
                     | SwitchesOptions { .. }
                     | SwitchesRules { .. }
                     | GetsSettings(_)
-                    | Sets(_)
                     | Writes
                     | Reads { .. }
                     | TakesSnapshot { is_ordered: true, .. }
@@ -345,15 +360,41 @@ impl What {
     /// Whether this is an action that changes a server or a link in the picture.
     pub fn changes_cluster(&self) -> bool {
         use What::*;
-        let restarts = matches!(
-            self,
-            Restarts | RestartsEmpty | RestartsWithoutVote | RestartsInOlderTerm(_)
-        );
-        restarts
+        self.is_restart()
             || matches!(
                 self,
                 Crashes | CrashesWhileWriting | LosesDisk | Pauses | Resumes | DiskStalls | DiskResumes | Links(_)
             )
+    }
+
+    pub fn is_restart(&self) -> bool {
+        use What::*;
+        matches!(
+            self,
+            Restarts | RestartsEmpty | RestartsWithoutVote | RestartsWithoutSnapshot | RestartsInOlderTerm(_)
+        )
+    }
+
+    /// Whether this sets up links, clocks or disks.
+    fn is_setting(&self) -> bool {
+        use What::*;
+        matches!(
+            self,
+            SetsLinks(_) | ClockDrifts { .. } | DiskTakes(_) | WillFailToWrite | Sets(_)
+        )
+    }
+
+    /// Whether this is the upshot that elections keep failing.
+    pub fn is_repeated_failure(&self) -> bool {
+        use Prelude::*;
+        matches!(
+            self,
+            What::PreVotesKeepFailing
+                | What::Campaigns {
+                    after: Failures | FailuresOutOfReach | FailuresInStep,
+                    ..
+                }
+        )
     }
 
     pub fn is_replication(&self) -> bool {
@@ -383,6 +424,7 @@ impl What {
                     | Campaigns { .. }
                     | Without(_, Deed::Campaigns)
                     | AsksForPreVotes
+                    | PreVotesKeepFailing
                     | WaitsToCampaign { .. }
                     | GivesWay
                     | StepsDown { .. }
@@ -397,11 +439,11 @@ impl What {
         use What::*;
         let rejects = matches!(
             self,
-            RejectsOldLeader { .. } | RejectsGap { .. } | RejectsConflict { .. }
+            RejectsOldLeader { .. } | RejectsLateMessage { .. } | RejectsGap { .. } | RejectsConflict { .. }
         );
         let asks = matches!(
             self,
-            Campaigns { .. } | Without(_, Deed::Campaigns) | AsksForPreVotes | ChecksLeadership
+            Campaigns { .. } | Without(_, Deed::Campaigns) | AsksForPreVotes | PreVotesKeepFailing | ChecksLeadership
         );
         let is_request = matches!(self, Writes | Reads { .. } | Retries | IsAsked(_));
         rejects
@@ -450,7 +492,7 @@ impl Happening {
         use What::*;
         let needed_layer = match self.what {
             RejectsGap { .. } | RejectsConflict { .. } if !shows_log_checks(layers) => return false,
-            LinkTakes(_) | Sets(_) | AreLost => Some(Layer::Links),
+            ref what if what.is_setting() || *what == AreLost => Some(Layer::Links),
             HearsHeartbeat => Some(Layer::Heartbeats),
             Votes { .. } | Denies(_) | IgnoresOutsider => Some(Layer::Elections),
             Commits(_) | CommitsWithNoOp { .. } | CommitsLostCopy | HoldsCommit => Some(Layer::Commits),
@@ -467,6 +509,7 @@ impl Happening {
     pub fn actors(&self) -> impl Iterator<Item = Actor> {
         let linked = match &self.what {
             What::Links(links) => links.named_servers(),
+            What::SetsLinks(setting) => setting.named_servers(),
             _ => Vec::new(),
         };
         let parties = self.who.iter().chain(&self.whom).copied();

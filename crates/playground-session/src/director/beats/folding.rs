@@ -1,19 +1,63 @@
-//! Folds the stages of a routine write into one group, for a line such as “S1 replicates and commits x=1”.
+//! Folds the stages of a routine write into one group, for a line such as “S1 replicates and commits x=1”. That line
+//! names one leader, and says of each write that it is committed. Anything less keeps its separate lines.
 //!
-//! That line names one leader, and says of each write that it is committed. Anything less keeps its separate lines.
+//! A reboot is folded too: it is one instruction, but takes a crash and a restart for each server.
+
+use std::collections::BTreeSet;
 
 use playground_model::Target;
 use playground_view::explain::happening::{Happening, Load, Weight, What};
+use raft_sim::Moment;
 
 use crate::director::flights::{self, Flight};
 
 /// The happenings that share a line, in order.
 pub(super) type Group<'a> = Vec<&'a Happening>;
 
-/// Makes one group of each write from `first` on that is committed before anything else of note happens.
-pub(super) fn fold_writes(groups: &mut Vec<Group>, first: usize, awaited_steps: &[u64], flights: &[Flight]) {
+/// A group's first happening, joined with those that are like it.
+pub(super) fn joined(group: &[&Happening]) -> Happening {
+    let mut joined = group[0].clone();
+    for later in group[1..].iter().filter(|later| group[0].can_join(later)) {
+        joined.join(later);
+    }
+    joined
+}
+
+/// Makes one group of the crashes and restarts of an instant, if each server that crashes also restarts.
+pub(super) fn fold_reboots<'a>(groups: &[Group<'a>]) -> Vec<Group<'a>> {
+    let is_part = |group: &Group| group[0].what == What::Crashes || group[0].what.is_restart();
+    let runs = groups.chunk_by(|one, next| is_part(one) && is_part(next) && one[0].moment.at == next[0].moment.at);
+    runs.flat_map(|run| match run.concat() {
+        whole if reboot(&whole).is_some() => vec![whole],
+        _ => run.to_vec(),
+    })
+    .collect()
+}
+
+/// The crashes and the restarts of a group, each joined, if the group is a reboot.
+pub(super) fn reboot(group: &[&Happening]) -> Option<[Happening; 2]> {
+    let (restarts, crashes): (Group, Group) = group.iter().partition(|part| part.what.is_restart());
+    let is_undone = |crash: &&Happening| {
+        let mut later = restarts.iter().filter(|restart| restart.moment > crash.moment);
+        crash.what == What::Crashes && later.any(|restart| restart.who == crash.who)
+    };
+    (!crashes.is_empty() && crashes.iter().all(is_undone)).then(|| [joined(&crashes), joined(&restarts)])
+}
+
+/// Makes one group of each write from `first` on that is committed before anything else of note happens. That includes
+/// what the script has waited for, and the `outcomes` of other requests.
+pub(super) fn fold_writes(
+    groups: &mut Vec<Group>,
+    first: usize,
+    awaited_steps: &[u64],
+    outcomes: &BTreeSet<Moment>,
+    flights: &[Flight],
+) {
+    let is_minor = |group: &Group| {
+        group[0].weight() <= Weight::Detail && !is_awaited(group, awaited_steps) && !has_outcome(group, outcomes)
+    };
     for nth in (first..groups.len()).rev() {
-        if let Some((whole, count)) = whole_write(&groups[nth], &groups[nth + 1..], awaited_steps, flights) {
+        if let Some((whole, count)) = whole_write(&groups[nth], &groups[nth + 1..], is_minor, flights) {
             groups.splice(nth..=nth + count, [whole]);
         }
     }
@@ -32,11 +76,15 @@ pub(super) fn is_awaited(group: &Group, awaited_steps: &[u64]) -> bool {
         .any(|member| awaited_steps.contains(&member.moment.step) && !settles(&member.what))
 }
 
+pub(super) fn has_outcome(group: &Group, outcomes: &BTreeSet<Moment>) -> bool {
+    group.iter().any(|member| outcomes.contains(&member.moment))
+}
+
 /// All stages of the writes that a group begins, and how many of the `later` groups they replace.
 fn whole_write<'a>(
     begun: &Group<'a>,
     later: &[Group<'a>],
-    awaited_steps: &[u64],
+    is_minor: impl Fn(&Group) -> bool,
     flights: &[Flight],
 ) -> Option<(Group<'a>, usize)> {
     let first = begun[0];
@@ -46,9 +94,15 @@ fn whole_write<'a>(
         _ => return None,
     };
     let is_stage = |group: &&Group| match group[0].what {
-        What::Replicates(_) | What::Commits(_) | What::CommitsWithNoOp { .. } | What::ConfirmsWrites => {
-            group[0].who == *leader
-        }
+        // The line about a client's write would not name another one that follows.
+        What::Replicates(_) if first.what == What::Writes => group.iter().all(|append| {
+            let mut requests = begun.iter().flat_map(|write| flights::sent(flights, write));
+            requests.any(|request| Some(request.id) == append.message)
+        }),
+        What::Replicates(_) | What::Commits(_) | What::CommitsWithNoOp { .. } => group[0].who == *leader,
+        What::ConfirmsWrites => group
+            .iter()
+            .all(|answer| answer.who == *leader && begun.iter().any(|write| write.shares_a_thing(answer))),
         What::Appends(_) => flights::cause(flights, group[0]).is_some_and(|copy| *leader == [copy.sender]),
         // An overlapping write has been folded already, and may have taken this one's commit along.
         What::Writes => group
@@ -58,9 +112,7 @@ fn whole_write<'a>(
     };
     let count = later
         .iter()
-        .take_while(|group| {
-            is_stage(group) || (group[0].weight() <= Weight::Detail && !is_awaited(group, awaited_steps))
-        })
+        .take_while(|group| is_stage(group) || is_minor(group))
         .count();
 
     let mut whole = begun.clone();

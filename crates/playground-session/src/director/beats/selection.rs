@@ -2,6 +2,7 @@
 //!
 //! A group starts with the weight of its kind. It gains weight if the script has caused it or waited for it, and loses
 //! weight if its kind has come before. The heaviest groups are then told, each with its cause, up to a few lines.
+//! The `outcomes` of requests are told in any case.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -10,7 +11,8 @@ use playground_model::{Actor, Layers};
 use playground_view::explain::happening::{Deed, Happening, Weight, What};
 use raft_sim::Moment;
 
-use super::folding::{Group, fold_writes, is_awaited};
+use super::folding::{Group, fold_reboots, fold_writes, has_outcome, is_awaited};
+use super::outcomes;
 use crate::director::cue::Footage;
 use crate::director::gesture::GestureKind;
 
@@ -45,7 +47,10 @@ pub(super) fn main_groups<'a>(
     stop: Moment,
     layers: Layers,
 ) -> Vec<Group<'a>> {
-    let mut groups = groups(footage, stop, layers);
+    let happenings = visible(footage, stop, layers).map(|happening| as_failure(happening, footage));
+    let happenings: Vec<&Happening> = happenings.collect();
+    let outcomes = outcomes::find(&happenings);
+    let mut groups = fold_reboots(&groups(happenings, &outcomes, footage.glance_us));
     let first_commit = groups.iter().position(|group| group[0].what.commits_writes());
     // Writes are routine once the script has committed one, and also if they only set the stage for what it does next.
     let sets_stage = first_commit.is_some_and(|nth| groups[nth..].iter().any(|group| is_plot(group, footage)));
@@ -55,12 +60,16 @@ pub(super) fn main_groups<'a>(
         first_commit.map_or(groups.len(), |nth| nth + 1)
     };
     let awaited_steps: Vec<u64> = awaited_steps.iter().map(|&step| footage.awaited_step(step)).collect();
-    fold_writes(&mut groups, routine_from, &awaited_steps, &footage.flights);
+    fold_writes(&mut groups, routine_from, &awaited_steps, &outcomes, &footage.flights);
 
     let last_plot = groups.iter().rposition(|group| is_plot(group, footage));
     let mut ranking: Vec<(Weight, Standing, usize)> = (0..groups.len())
         .map(|nth| {
-            let weight = weigh(&groups, nth, &awaited_steps, footage);
+            let mut weight = weigh(&groups, nth, &awaited_steps, footage);
+            if has_outcome(&groups[nth], &outcomes) {
+                // Outcomes count toward the limits of the lighter groups.
+                weight = weight.max(Weight::TurningPoint);
+            }
             (weight, standing(groups[nth][0], Some(nth) < last_plot), nth)
         })
         .collect();
@@ -73,35 +82,64 @@ pub(super) fn main_groups<'a>(
             chosen.extend(std::iter::successors(Some(nth), |&effect| {
                 cause(&groups, effect, routine_from)
             }));
+        } else if has_outcome(&groups[nth], &outcomes) {
+            chosen.insert(nth);
         }
     }
+    // The time before the first line may be told as a mere wait.
+    let opening = groups.iter().position(|group| is_write_or_election(&group[0].what));
+    chosen.extend(opening.filter(|nth| chosen.first().is_none_or(|first| nth < first)));
     without_overlaps(chosen.into_iter().map(|nth| groups[nth].clone()).collect())
 }
 
 /// All groups that are more than a detail, in order.
 pub(super) fn notable_groups(footage: &Footage, layers: Layers) -> Vec<Group<'_>> {
-    let mut groups = groups(footage, footage.moment_at(footage.end_us), layers);
+    let happenings = visible(footage, footage.moment_at(footage.end_us), layers);
+    let mut groups = groups(happenings, &BTreeSet::new(), footage.glance_us);
     groups.retain(|group| group[0].weight() > Weight::Detail);
     without_overlaps(groups)
 }
 
-fn groups(footage: &Footage, until: Moment, layers: Layers) -> Vec<Group<'_>> {
+fn visible(footage: &Footage, until: Moment, layers: Layers) -> impl Iterator<Item = &Happening> {
+    let happenings = footage.happenings.iter();
+    happenings
+        .take_while(move |happening| happening.moment <= until)
+        .filter(move |happening| happening.is_visible(layers))
+}
+
+/// Of all upshots, a passage tells only that elections keep failing. A forced timeout stays as it is.
+fn as_failure<'a>(happening: &'a Happening, footage: &'a Footage) -> &'a Happening {
+    let upshots = &footage.upshots;
+    match upshots.binary_search_by_key(&happening.moment, |upshot| upshot.moment) {
+        Ok(nth) if upshots[nth].what.is_repeated_failure() && !is_forced(&[happening], footage) => &upshots[nth],
+        _ => happening,
+    }
+}
+
+fn groups<'a>(
+    happenings: impl IntoIterator<Item = &'a Happening>,
+    outcomes: &BTreeSet<Moment>,
+    glance_us: u64,
+) -> Vec<Group<'a>> {
     let mut groups: Vec<Group> = Vec::new();
     // No group before this one takes new members, because an action or a turning point has come in between.
     let mut first_open = 0;
-    let happenings = footage
-        .happenings
-        .iter()
-        .take_while(|happening| happening.moment <= until);
-    for happening in happenings.filter(|happening| happening.is_visible(layers)) {
+    for happening in happenings {
         let window_us = if happening.what.is_action() {
             0
         } else {
-            GROUP_GLANCES * footage.glance_us
+            GROUP_GLANCES * glance_us
+        };
+        // A member is not told if a later group's line has begun by then.
+        let reach = if outcomes.contains(&happening.moment) {
+            1
+        } else {
+            usize::MAX
         };
         let mut recent = groups[first_open..]
             .iter_mut()
             .rev()
+            .take(reach)
             .take_while(|group| happening.moment.at.0 <= group[0].moment.at.0 + window_us);
         if let Some(group) = recent.find(|group| can_join(group, happening)) {
             group.push(happening);
@@ -124,6 +162,11 @@ fn begins_chapter(what: &What) -> bool {
     what.is_action() || what.is_victory()
 }
 
+fn is_write_or_election(what: &What) -> bool {
+    let campaigns = matches!(what, What::Campaigns { .. } | What::Without(_, Deed::Campaigns));
+    *what == What::Writes || what.is_replication() || campaigns || what.is_victory()
+}
+
 fn standing(happening: &Happening, precedes_plot: bool) -> Standing {
     let what = &happening.what;
     if precedes_plot && (*what == What::Writes || what.is_replication() || what.commits_writes()) {
@@ -142,7 +185,7 @@ fn is_plot(group: &Group, footage: &Footage) -> bool {
 }
 
 /// Whether a server in the group does what it does because it was made to time out.
-fn is_forced(group: &Group, footage: &Footage) -> bool {
+fn is_forced(group: &[&Happening], footage: &Footage) -> bool {
     footage.gestures.iter().any(|gesture| {
         let GestureKind::Timeout { server } = gesture.kind else {
             return false;
@@ -190,6 +233,9 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
     if is_fault && earlier().all(|other| other.what != first.what) {
         return Weight::Essential;
     }
+    if is_fault && earlier().any(|other| other.what == first.what && other.moment.at == first.moment.at) {
+        return Weight::Routine;
+    }
     if groups[nth]
         .iter()
         .any(|member| awaited_steps.contains(&member.moment.step))
@@ -202,7 +248,8 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
     };
     let mut chapter = earlier().take_while(|other| !begins_chapter(&other.what));
     let applies_in_passing = first.what == What::Applies && footage.follows_commit && nth + 1 < groups.len();
-    let is_repeated = applies_in_passing || chapter.any(is_earlier_round);
+    let fails_again = first.what.is_repeated_failure() && earlier().any(|other| other.what.is_repeated_failure());
+    let is_repeated = applies_in_passing || fails_again || chapter.any(is_earlier_round);
     if is_repeated && !begins_chapter(&first.what) && !first.what.commits_writes() {
         Weight::Routine
     } else {
@@ -210,12 +257,13 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
     }
 }
 
-/// The earlier group without which a group cannot be understood: the campaign before a victory, the replication before
-/// the first commit, a commit before the news of it, the wait before a held read's answer, and the retry or redirect by
-/// which a write has reached its leader.
+/// The earlier group without which a group cannot be understood: the campaign before a victory or a denial, the
+/// replication before the first commit, a commit before the news of it, the wait before a held read's answer, and the
+/// retry or redirect by which a write has reached its leader.
 fn cause(groups: &[Group], nth: usize, routine_from: usize) -> Option<usize> {
     let effect = groups[nth][0];
     let is_cause = |earlier: &&Happening| match earlier.what {
+        What::Campaigns { .. } if matches!(effect.what, What::Denies(_)) => earlier.who == effect.whom,
         What::Campaigns { .. } => effect.what.is_victory() && earlier.who == effect.who,
         What::Replicates(_) if nth >= routine_from => false,
         What::Replicates(_) if effect.what.commits_writes() => earlier.shares_a_thing(effect),

@@ -3,13 +3,14 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use playground_session::model::Layers;
 use playground_session::model::example::Example;
+use playground_session::model::{Layer, Layers};
 use playground_session::session::{Action, Player, Session};
 use playground_text::{Lang, Text};
 use raft_sim::{Moment, Recording};
 
 use super::jury::Jury;
+use super::omissions;
 use crate::authoring::played;
 use crate::claims::oracle::Oracle;
 
@@ -56,17 +57,30 @@ impl Audience<'_> {
     }
 
     pub(super) fn read_script(&mut self, script: &str) {
-        self.read_example(Rc::new(played(script).example));
+        self.read_example(&Rc::new(played(script).example));
     }
 
-    pub(super) fn read_example(&mut self, example: Rc<Example>) {
+    pub(super) fn read_example(&mut self, example: &Rc<Example>) {
         let stop_count = example.stops.len();
         let layers = example.presentation.layers.unwrap_or(Layers::DEFAULT);
         self.session.watch(layers, Lang::En.into());
-        self.act(Action::OpenExample { example, stop: 0 });
+        self.act(Action::OpenExample {
+            example: Rc::clone(example),
+            stop: 0,
+        });
         for _ in 0..stop_count {
-            self.watch(120_000);
+            self.watch(600_000);
             self.act(Action::NextStop);
+        }
+
+        // In a puzzle or a tour, the reader acts. Without some layers, an outcome cannot be seen.
+        if !example.has_goals() && layers.has(Layer::Requests) {
+            let timeline = self.session.timeline();
+            let is_own = |client| timeline.is_own(client);
+            for (what, step) in omissions::find(example, timeline.recording(), &self.lines, is_own) {
+                let place = format!("{}, at step {step}", self.title);
+                self.jury.add_fault(format!("no line tells of {what}"), place);
+            }
         }
     }
 

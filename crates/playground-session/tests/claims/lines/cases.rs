@@ -29,6 +29,12 @@ pub(super) const RARE: &[&str] = &[
     "at 0 ms: write x=1 to S1\nwhen x=1 is committed: crash S1\n+20 ms:",
     "without: majority\nat 0 ms: partition S1, S2 | the rest; read x by c1 to S1\n+60 ms:",
     "servers: 3\ndisk of S2: 30 ms\nat 0 ms: write x=1 to S1\nwhen S2 logged x=1: time out S2\n+90 ms:",
+    "at 0 ms: latency S1, S2 <-> S2, S3 40 ms\n+1 ms: loss S1, S2 <-> S2, S3 5 %\n+1 ms: loss S1 <-> S4 9 %\n\
+     +1 ms: the clock of S2 runs 5 % slow\n+1 ms: the clock of S2 runs 0 % slow\n+1 ms: latency 12 ms\n+1 ms:",
+    "at 0 ms: cut S1 -> S2, S3\n+1 ms: heal S1 -> S2\n+1 ms:",
+    UNSAVED_SNAPSHOT,
+    REFUSED_DURING_TRANSFER,
+    RETRIED_ELSEWHERE,
     LATE_REQUEST,
     SNAPSHOT_OVER_CONFLICT,
     // A stalled disk still has the first of two entries that are overwritten in turn.
@@ -40,6 +46,16 @@ pub(super) const RARE: &[&str] = &[
 
 const LATE_REQUEST: &str = "servers: 3\ntimeouts: manual\n\
     at 0 ms: delay the next RequestVote from S2 to S3 by 100 ms; time out S2\nwhen S3 denied S2\n+10 ms:";
+
+const UNSAVED_SNAPSHOT: &str = "servers: 3\nat 0 ms: write x=1 by c1 to S1\n\
+    when S2 has x=1: take a snapshot on S2\nwhen S2 has a snapshot: reboot S2\n+1 ms:";
+
+const REFUSED_DURING_TRANSFER: &str = "servers: 3\n\
+    at 0 ms: crash S2; transfer leadership to S2; write x=1 by c1 to S1\nwhen c1 was told x=1";
+
+const RETRIED_ELSEWHERE: &str = "servers: 3\ntimeouts: manual\n\
+    at 0 ms: isolate S1; write k=minor by c1 to S1; time out S2\nwhen c1 was told k=minor: say: Retried.\n\
+    then: rejoin S1\nwhen S1 has k=minor";
 
 /// S1 has four entries when it gets a snapshot of two.
 const SNAPSHOT_OVER_CONFLICT: &str = "servers: 3\ntimeouts: manual\n\
@@ -169,6 +185,53 @@ fn the_entries_that_a_snapshot_discards_are_told() {
     check_told(
         SNAPSHOT_OVER_CONFLICT,
         &["S1 steps down and installs the snapshot. That deletes a=1, b=2 and d=3."],
+    );
+}
+
+#[test]
+fn a_deleted_write_is_not_left_for_lost_if_its_retry_is_committed() {
+    check_told(
+        RETRIED_ELSEWHERE,
+        &["S1 learns of term 2, steps down and deletes k=minor. But a retry of k=minor has been committed."],
+    );
+}
+
+#[test]
+fn a_late_heartbeat_is_not_told_as_a_rejection_of_the_leader() {
+    check(
+        "servers: 3\ntimeouts: manual\nat 0 ms: delay the next heartbeat from S1 to S2 by 300 ms\n\
+         when S1 sent heartbeat to S2: time out S2\n\
+         when S2 has committed an entry of its term: transfer leadership to S1\n\
+         when S1 leads term 3 and S1 has all matched: say: Again.\nwhen S2 rejected the term of S1",
+        &beats::rejects_old_leader(servers(&[2]), 3, servers(&[1])),
+        &["S2 rejects a late message that S1 sent in term 1."],
+    );
+}
+
+#[test]
+fn a_reboot_leaves_room_for_the_requests_around_it() {
+    check_told(
+        "at 0 ms: write x=1 by c1 to S1\nwhen c1 was told x=1: reboot everybody\n\
+         when somebody leads: read x by c2\nwhen c2 was told x=1",
+        &[
+            "C1 writes x=1, which S1 replicates and commits.",
+            "S1 and 4 other servers crash and restart right away.",
+        ],
+    );
+    check_told(
+        UNSAVED_SNAPSHOT,
+        &["S2 crashes. S2 restarts without its unsaved snapshot."],
+    );
+}
+
+#[test]
+fn a_transfer_has_its_refusal_and_its_end_told() {
+    check_told(
+        REFUSED_DURING_TRANSFER,
+        &[
+            "S1 refuses C1, because a leader takes no writes during a transfer.",
+            "S1 gives up on the transfer to S2.",
+        ],
     );
 }
 

@@ -28,7 +28,7 @@ fn clauses(line: &Text) -> Vec<Claim> {
             .map(clauses)
             .concat(),
         // These are about the server of the line that they extend.
-        "and_two_leaders" | "and_deletes" => {
+        "and_two_leaders" | "and_deletes" | "and_retried" => {
             let mut clauses = clauses(claim.text("line"));
             let mut addition = claim.clone();
             addition.args[0] = ("who", clauses[0].list("who").to_vec().into());
@@ -41,6 +41,16 @@ fn clauses(line: &Text) -> Vec<Claim> {
         ]
         .map(clauses)
         .concat(),
+        "and_then" => [claim.text("line"), claim.text("next")].map(clauses).concat(),
+        "reboots" => [&beats::crashes(list("who")), &beats::restarts(list("who"))]
+            .map(clauses)
+            .concat(),
+        "link_takes_both_ways" => [("who", "whom"), ("whom", "who")]
+            .map(|(from, to)| Claim::of(&beats::link_takes(list(from), list(to), claim.text("time").clone())))
+            .into(),
+        "link_fails_both_ways" => [("who", "whom"), ("whom", "who")]
+            .map(|(from, to)| Claim::of(&beats::link_fails(list(from), list(to), claim.text("fault").clone())))
+            .into(),
         "replicates_and_commits" => vec![Claim::of(&beats::appends(list("who"), list("things"))), claim],
         _ => vec![claim],
     }

@@ -15,8 +15,8 @@ use crate::claims::oracle::Oracle;
 
 #[derive(Default)]
 pub(super) struct Jury {
-    /// The false lines, by what is wrong with them.
-    false_lines: BTreeMap<String, Vec<String>>,
+    /// The false and the missing lines, by what is wrong with them.
+    faults: BTreeMap<String, Vec<String>>,
     /// For each kind that has been true, the arguments in which no planted fault has been caught.
     unproven: BTreeMap<Kind, BTreeSet<&'static str>>,
     /// The first true fact of each kind, until its check rejects it at another step.
@@ -45,8 +45,12 @@ impl Jury {
         }
         for fault in faults {
             let place = format!("“{line:?}” in {title}, at step {}", span.end.step);
-            self.false_lines.entry(fault).or_default().push(place);
+            self.add_fault(fault, place);
         }
+    }
+
+    pub(super) fn add_fault(&mut self, fault: String, place: String) {
+        self.faults.entry(fault).or_default().push(place);
     }
 
     fn false_kinds(&mut self, line: &Text, end: Moment, oracle: &mut Oracle, recording: &Recording) -> BTreeSet<Kind> {
@@ -79,7 +83,7 @@ impl Jury {
             let first = lines[..lines.len().min(3)].join("\n    ");
             format!("{fault} ({} times):\n    {first}", lines.len())
         };
-        self.false_lines.iter().map(message).collect()
+        self.faults.iter().map(message).collect()
     }
 
     /// A message for each check that has not been seen both to accept and to reject.

@@ -2,7 +2,7 @@
 //!
 //! A line can name several servers, clients and values, and covers several steps. `facts` splits it into claims about
 //! one of each, and the `jury` requires every such claim to pass its check at one of those steps. `number` checks the
-//! grammar, which the checks cannot see.
+//! grammar, which the checks cannot see, and `omissions` finds what no line has told.
 
 mod audience;
 mod cases;
@@ -10,6 +10,7 @@ mod checks;
 mod facts;
 mod jury;
 mod number;
+mod omissions;
 pub(super) mod scripts;
 mod upshots;
 
@@ -31,7 +32,7 @@ fn every_line_is_true_and_every_argument_is_checked() {
     let mut jury = Jury::default();
     for example in examples(Lang::En) {
         let id = example.id.to_string();
-        Audience::new(id, Session::new(1), &mut jury).read_example(unnarrated(example));
+        Audience::new(id, Session::new(1), &mut jury).read_example(&unnarrated(example));
     }
     for script in cases::RARE {
         cases::read(script, &mut jury);

@@ -41,6 +41,7 @@ const FAULTS: &[&str] = &[
     "crash A for 200 ms",
     "crash A in the middle of a write",
     "reboot A",
+    "reboot everybody",
     "restart everybody",
     "pause A for 100 ms",
     "time out A",

@@ -1,5 +1,7 @@
 //! What was commanded, sent, received, lost or deleted in the step that the oracle has just replayed.
 
+use playground_session::model::label;
+use playground_text::{Text, story};
 use raft_core::{Body, Index, Message, NodeId, Payload, Position, Reason, Term};
 use raft_sim::{ClientId, Command, EventKind, Packet, Property, Reply, kv};
 
@@ -12,6 +14,20 @@ pub(crate) struct Loss {
 }
 
 impl Oracle {
+    /// Whether a server deletes a write with this name, of which another copy is committed.
+    pub(crate) fn has_committed_retry(&self, server: NodeId, name: &Text) -> bool {
+        let Some(log) = self.before.log(server) else {
+            return false;
+        };
+        let committed = self.now.committed();
+        log.iter_from(log.first_index()).any(|(index, entry)| {
+            let mut copies = committed.iter_from(committed.first_index());
+            story::entry(label::entry_name(entry)) == *name
+                && self.now.term_at(server, index) != Some(entry.term)
+                && copies.any(|(_, copy)| copy.payload == entry.payload && copy.term != entry.term)
+        })
+    }
+
     /// The command that the last step carried out.
     pub(crate) fn command(&self) -> Option<&Command> {
         match &self.step.first()?.kind {

@@ -18,13 +18,20 @@ enum Part {
 impl Happening {
     /// Whether one sentence can tell both without claiming anything that has not happened.
     pub fn can_join(&self, other: &Happening) -> bool {
-        if let (What::Links(_), What::Links(_)) = (&self.what, &other.what) {
-            return true;
+        match (&self.what, &other.what) {
+            (What::Links(_), What::Links(_)) => return true,
+            (What::SetsLinks(one), What::SetsLinks(other)) => return one.value == other.value,
+            // One instruction can do these to several servers, with different results.
+            (What::TakesSnapshot { is_ordered: true, .. }, What::TakesSnapshot { is_ordered: true, .. }) => {
+                return true;
+            }
+            (one, other) if one.is_restart() && other.is_restart() => return true,
+            _ => {}
         }
         let is_same_kind = self.what == other.what
             || self.what.is_replication() && other.what.is_replication()
             || self.times_out_with(other);
-        if !is_same_kind || self.violates != other.violates {
+        if !is_same_kind || self.violates != other.violates || self.retried != other.retried {
             return false;
         }
         let part = match (
@@ -46,17 +53,24 @@ impl Happening {
     /// Adds a later happening. It [must fit](Happening::can_join) each of those that have been joined so far.
     pub fn join(&mut self, later: &Happening) {
         let differs = self.what != later.what;
+        add_missing(&mut self.who, &later.who);
+        add_missing(&mut self.whom, &later.whom);
+        let loses_other_things = self.things != later.things;
+        add_missing(&mut self.things, &later.things);
+        add_missing(&mut self.entries, &later.entries);
         match (&mut self.what, &later.what) {
             (What::Links(links), What::Links(later_links)) => links.add(later_links),
+            (What::SetsLinks(setting), What::SetsLinks(other)) => setting.links.extend(&other.links),
             // The line claims only what holds for both.
             (What::Replicates(recipients), What::Replicates(others)) => *recipients = (*recipients).min(*others),
             (What::Campaigns { after, .. }, _) if differs => *after = Prelude::Timeouts,
+            (What::TakesSnapshot { index, .. }, _) if differs => *index = None,
+            (what, _) if what.is_restart() && (differs || loses_other_things) => {
+                *what = What::Restarts;
+                self.things.clear();
+            }
             _ => {}
         }
-        add_missing(&mut self.who, &later.who);
-        add_missing(&mut self.whom, &later.whom);
-        add_missing(&mut self.things, &later.things);
-        add_missing(&mut self.entries, &later.entries);
         if listable_parts(&self.what) != [Part::Requests] {
             self.who.sort_unstable();
             self.whom.sort_unstable();
@@ -82,8 +96,8 @@ fn listable_parts(what: &What) -> &'static [Part] {
     match what {
         Writes | ConfirmsWrites => &[Requests],
         Replicates(_) | Commits(_) | SwitchesOptions { .. } | SwitchesRules { .. } => &[Things],
-        Redirects { .. } | TurnsAway | GoesBack { .. } | SendsSnapshot => &[Whom],
-        IsDropped { .. } | AreLost | IsDelayed | IsDuplicated | LinkTakes(_) => &[Who, Whom],
+        Redirects { .. } | TurnsAway | RefusesDuringTransfer | GoesBack { .. } | SendsSnapshot => &[Whom],
+        IsDropped { .. } | AreLost | IsDelayed | IsDuplicated => &[Who, Whom],
         Denies(Denial::AlreadyVoted | Denial::Rival | Denial::LeaderAlive) => &[Who, Whom],
         Appends(_) | Applies => &[Who, Things],
 
@@ -93,6 +107,7 @@ fn listable_parts(what: &What) -> &'static [Part] {
         } => &[],
         fault if fault.changes_cluster() => &[Who],
         ClockJumps { .. } | GetsSettings(_) | Reads { is_local: false } | Retries => &[Who],
+        ClockDrifts { .. } | DiskTakes(_) | WillFailToWrite | PreVotesKeepFailing | RejectsLateMessage { .. } => &[Who],
         Campaigns { .. } | AsksForPreVotes | WaitsToCampaign { .. } | CannotCampaign => &[Who],
         Votes { .. } | Denies(_) | GivesWay | AdoptsTerm { .. } => &[Who],
         HearsHeartbeat | IgnoresOutsider | IgnoresOldMessage { .. } => &[Who],

@@ -1,4 +1,4 @@
-//! Puts any number of changes to links into one sentence. Isolating a server takes a command for each link and
+//! Puts any number of like changes to links into one sentence. Isolating a server takes a command for each link and
 //! direction, but the reader sees one thing.
 
 use std::collections::BTreeSet;
@@ -15,6 +15,21 @@ pub struct LinkChange {
     pub(crate) servers: BTreeSet<u64>,
     pub(crate) cut_before: BTreeSet<Link>,
     pub(crate) cut_after: BTreeSet<Link>,
+}
+
+/// The same setting for some links.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LinkSetting {
+    pub(crate) value: LinkValue,
+    pub(crate) links: BTreeSet<Link>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum LinkValue {
+    /// The time that a message takes.
+    Latency(Text),
+    /// The story's words for a share of the messages, as in "5% of messages are lost".
+    Fault(Text),
 }
 
 enum Summary {
@@ -42,7 +57,6 @@ impl LinkChange {
     }
 
     pub(super) fn line(&self) -> Text {
-        let names = |servers: &BTreeSet<u64>| servers.iter().copied().map(story::server).collect();
         match self.summary() {
             Summary::Heals => words::heals(),
             Summary::Isolated(server) => words::is_isolated(server),
@@ -121,6 +135,32 @@ impl LinkChange {
         let are_disjoint = groups.iter().map(Vec::len).sum::<usize>() == self.servers.len();
         are_disjoint.then(|| groups.into_iter().collect())
     }
+}
+
+impl LinkSetting {
+    pub(super) fn line(&self) -> Text {
+        let Some(Bundle { from, to, is_two_way }) = Bundle::of(&self.links) else {
+            return match self.value.clone() {
+                LinkValue::Latency(time) => words::several_links_take(time),
+                LinkValue::Fault(fault) => words::several_links_fail(fault),
+            };
+        };
+        let (from, to) = (names(&from), names(&to));
+        match (self.value.clone(), is_two_way) {
+            (LinkValue::Latency(time), false) => words::link_takes(from, to, time),
+            (LinkValue::Latency(time), true) => words::link_takes_both_ways(from, to, time),
+            (LinkValue::Fault(fault), false) => words::link_fails(from, to, fault),
+            (LinkValue::Fault(fault), true) => words::link_fails_both_ways(from, to, fault),
+        }
+    }
+
+    pub(super) fn named_servers(&self) -> Vec<u64> {
+        Bundle::of(&self.links).map_or_else(Vec::new, |bundle| bundle.from.union(&bundle.to).copied().collect())
+    }
+}
+
+fn names(servers: &BTreeSet<u64>) -> Vec<Text> {
+    servers.iter().copied().map(story::server).collect()
 }
 
 impl Bundle {

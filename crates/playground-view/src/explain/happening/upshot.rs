@@ -1,5 +1,6 @@
 //! The *upshot* of a happening is what it means in the light of earlier ones, such as a vote that has split. Free play
-//! tells it instead of the happening, because there is no caption to explain what the user has caused.
+//! tells it instead of the happening, because there is no caption to explain what the user has caused. An example tells
+//! only that elections keep failing.
 
 use playground_model::{Actor, label};
 use playground_text::story;
@@ -46,9 +47,10 @@ impl Happening {
                 let Term(term) = node.candidate_state().map(|_| node.current_term())?;
                 follows_failures(node.id(), term, timeline).then_some(What::Campaigns { term, after })?
             }
+            What::AsksForPreVotes if follows_failed_pre_votes(node.id(), timeline) => What::PreVotesKeepFailing,
             What::Appends(_) | What::Applies => return self.catching_up(node.id(), timeline),
             What::TakesSnapshot {
-                index,
+                index: Some(index),
                 is_ordered: true,
             } if node.log().base().index.0 < index => What::SnapshotKeepsEntries,
             _ => return None,
@@ -66,6 +68,7 @@ impl Happening {
             who: vec![Actor::Client(client.0)],
             whom: Vec::new(),
             things: vec![story::entry(label::brief(&label::operation(operation)).into())],
+            retried: Vec::new(),
             entries: Vec::new(),
             violates: None,
             moment: timeline.moment(),
@@ -139,6 +142,13 @@ fn follows_failures(server: NodeId, term: u64, timeline: &Timeline) -> bool {
         own.any(|milestone| entries.contains(&milestone.kind)) && !has_winner(term, timeline)
     };
     term > FAILED_TERMS && (term - FAILED_TERMS..term).all(has_failed)
+}
+
+/// Whether nothing has come of the rounds of pre-votes before the one that a server has just begun.
+fn follows_failed_pre_votes(server: NodeId, timeline: &Timeline) -> bool {
+    let own = past_milestones(timeline).filter(|milestone| milestone.server == Some(server));
+    let mut rounds = own.take_while(|milestone| matches!(milestone.kind, MilestoneKind::BeganPreVote(_)));
+    rounds.nth(FAILED_TERMS as usize).is_some()
 }
 
 fn has_winner(term: u64, timeline: &Timeline) -> bool {

@@ -10,11 +10,23 @@ use super::{Answer, Deed, Denial, Happening, Load, Prelude, Recipients, What, sh
 impl Happening {
     /// Its line. It avoids what the layers hide, such as terms and commits in the tutorial's first figures.
     pub fn line(&self, layers: Layers) -> Text {
-        let line = self.sentence(layers);
+        let mut line = self.sentence(layers);
+        if !self.retried.is_empty() {
+            line = words::and_retried(line, self.retried.clone());
+        }
         match self.violates {
             Some(Property::ElectionSafety) => words::and_two_leaders(line),
             Some(violated) => words::and_violated(line, property::name(violated)),
             None => line,
+        }
+    }
+
+    /// One line for these crashes and the `restarts` that follow at once.
+    pub fn line_of_reboot(&self, restarts: &Happening, layers: Layers) -> Text {
+        if restarts.what == What::Restarts && restarts.things.is_empty() && restarts.who == self.who {
+            words::reboots(names(&self.who))
+        } else {
+            words::and_then(self.line(layers), restarts.line(layers))
         }
     }
 
@@ -34,6 +46,7 @@ impl Happening {
             What::LosesDisk => words::loses_disk(who),
             What::Restarts if things.is_empty() => words::restarts(who),
             What::Restarts => words::restarts_without(who, things),
+            What::RestartsWithoutSnapshot => words::restarts_without_snapshot(who),
             What::RestartsEmpty => words::restarts_empty(who),
             What::RestartsWithoutVote => words::restarts_without_unsaved_vote(who),
             What::RestartsInOlderTerm(term) => words::restarts_in_older_term(who, term),
@@ -48,7 +61,12 @@ impl Happening {
             What::Refuses(request, None) => words::refuses(who, request),
             What::Refuses(request, Some(reason)) => words::refuses_because(who, request, reason),
             What::Links(links) => links.line(),
-            What::LinkTakes(time) => words::link_takes(who, whom, time),
+            What::SetsLinks(setting) => setting.line(),
+            What::ClockDrifts { ppm: 0 } => words::clock_is_right(who),
+            What::ClockDrifts { ppm: ppm @ 1.. } => words::clock_runs_fast(who, ppm.unsigned_abs()),
+            What::ClockDrifts { ppm } => words::clock_runs_slow(who, ppm.unsigned_abs()),
+            What::DiskTakes(time) => words::disk_takes(who, time),
+            What::WillFailToWrite => words::will_fail_to_write(who),
             What::SwitchesOptions { on: true } => words::options_on(things),
             What::SwitchesOptions { on: false } => words::options_off(things),
             What::SwitchesRules { on: true } => words::rule_goes_on(things),
@@ -79,6 +97,7 @@ impl Happening {
             What::Answers(Answer::Wrong) => words::answers_wrongly(who, whom, things),
             What::Redirects { leader } => words::redirects(who, whom, leader),
             What::TurnsAway => words::turns_away(who, whom),
+            What::RefusesDuringTransfer => words::refuses_during_transfer(who, whom),
             What::Retries => words::retries(who, whom),
             What::ChecksLeadership => words::checks_leadership(who),
             What::HoldsRead => words::holds_read(who),
@@ -99,6 +118,7 @@ impl Happening {
                 Prelude::FailuresInStep => words::keeps_failing_in_step(who),
             },
             What::AsksForPreVotes => words::asks_for_pre_votes(who),
+            What::PreVotesKeepFailing => words::pre_votes_keep_failing(who),
             What::WaitsToCampaign { term } => words::waits_to_campaign(who, term),
             What::CannotCampaign => words::cannot_campaign(who),
             What::Votes { is_pre_vote: false } => words::votes(who, whom),
@@ -137,6 +157,7 @@ impl Happening {
             What::Appends(_) | What::Replicates(Recipients::None) => words::receives(who, things),
             What::Overwrites => words::overwrites(who, things, whom),
             What::RejectsOldLeader { term } => words::rejects_old_leader(who, term, whom),
+            What::RejectsLateMessage { term } => words::rejects_late_message(who, whom, term),
             What::RejectsGap { index } => words::rejects_gap(who, index, whom),
             What::RejectsConflict { index } => words::rejects_conflict(who, index, whom),
             What::GoesBack { index } if shows_log_checks(layers) => words::goes_back(who, whom, index),
@@ -155,7 +176,8 @@ impl Happening {
             What::Resigns => words::resigns(who),
             What::LearnsRemoval => words::learns_removal(who),
             What::AbandonsTransfer => words::abandons_transfer(who, whom),
-            What::TakesSnapshot { index, .. } => words::takes_snapshot(who, index),
+            What::TakesSnapshot { index: Some(index), .. } => words::takes_snapshot(who, index),
+            What::TakesSnapshot { index: None, .. } => words::take_snapshots(who),
             What::SendsSnapshot => words::sends_snapshot(who, whom),
             What::InstallsSnapshot { steps_down: true, .. } => {
                 with_deletion(words::steps_down_for_snapshot(who), things)

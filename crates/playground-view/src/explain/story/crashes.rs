@@ -3,7 +3,7 @@
 use playground_model::Section::Paper;
 use playground_model::{Actor, Story, StoryKind};
 use playground_text::{reasons, story};
-use raft_core::{Index, NodeId, Term};
+use raft_core::{Index, NodeId, Reason, Term};
 use raft_sim::{Command, Event, EventKind};
 
 use super::step::StepContext;
@@ -48,8 +48,25 @@ impl StepContext<'_> {
         if self.events.iter().any(is_erased) {
             story.of_kind(StoryKind::Crashed)
         } else {
-            with_crash_losses(event, story)
+            let story = with_crash_losses(event, story);
+            match self.lost_snapshot(server, event) {
+                Some(Index(last)) => story.and(reasons::snapshot_lost(last)),
+                None => story,
+            }
         }
+    }
+
+    /// The last index of a snapshot that a server had taken, but not yet saved, when it had this `crash`.
+    pub(super) fn lost_snapshot(&self, server: NodeId, crash: &Event) -> Option<Index> {
+        let earlier = self.timeline.events().iter().rev().filter(|event| event.id < crash.id);
+        let mut own = earlier
+            .filter(|event| event.server == Some(server))
+            .take_while(|event| !matches!(event.kind, EventKind::Started { .. }));
+        let taken = own.find_map(|event| match event.kind {
+            EventKind::Because(Reason::Compacted { last, .. }) => Some(last.index),
+            _ => None,
+        })?;
+        (taken > self.world().server(server)?.disk().stable().snapshot.last.index).then_some(taken)
     }
 }
 

@@ -93,6 +93,10 @@ impl StepContext<'_> {
             {
                 return None;
             }
+            Reason::VoteDenied {
+                to,
+                by: VoteDenial::LowerTerm { theirs, .. },
+            } => self.with_lateness(to, theirs, line).of_kind(Consequence),
             Reason::VoteDenied { .. } | Reason::PreVoteGranted { .. } | Reason::PreVoteDenied { .. } => {
                 line.of_kind(Consequence)
             }
@@ -119,6 +123,10 @@ impl StepContext<'_> {
                 from,
                 by: EntriesRejection::LowerTerm { .. },
             } if self.may_know_of_removal(server, from) => Story { why: None, ..line },
+            Reason::EntriesRejected {
+                from,
+                by: EntriesRejection::LowerTerm { theirs, .. },
+            } => self.with_lateness(from, theirs, line),
             Reason::MajorityMatched { index, .. } => self.committed_line(server, index, line)?,
             Reason::CommitLearned { from, .. } => self.commit_learned_line(server, from, line)?,
             Reason::Appended { index, .. } => self.appended_line(server, index, line)?,
@@ -141,6 +149,14 @@ impl StepContext<'_> {
             why = reasons::vote_restarts_timer(why);
         }
         Some(line.because(why).of_kind(Consequence))
+    }
+
+    /// Calls a message late if its sender has left the term that it was `sent_in`.
+    fn with_lateness(&self, sender: NodeId, sent_in: Term, line: Story) -> Story {
+        match self.current_term(sender) {
+            Some(term) if term > sent_in => line.and(reasons::arrived_late(sender.0, term.0)),
+            _ => line,
+        }
     }
 
     fn is_behind_term(&self, server: NodeId, term: Term) -> bool {

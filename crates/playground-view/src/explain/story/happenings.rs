@@ -21,7 +21,9 @@ impl StepContext<'_> {
     pub(super) fn happening(&self) -> Option<Happening> {
         // Of equal weights, `max_by_key` takes the last, and the first should win.
         let candidates = self.events.iter().rev().filter_map(|event| self.happening_of(event));
-        let ordinary = candidates.max_by_key(Happening::weight);
+        // A client sends a queued request as soon as it has its answer, which must not go untold.
+        let is_answer = |happening: &Happening| matches!(happening.what, What::ConfirmsWrites | What::Answers(_));
+        let ordinary = candidates.max_by_key(|happening| (is_answer(happening), happening.weight()));
         let violation = self.events.iter().find_map(|event| match &event.kind {
             EventKind::Violated(violation) => Some(violation),
             _ => None,
@@ -30,7 +32,11 @@ impl StepContext<'_> {
             (Some(violation), happening) => self.with_violation(violation, happening),
             (None, happening) => happening?,
         };
+        let deleter = happening.who.first().and_then(|who| who.server());
+        let mut retried = deleter.map_or_else(Vec::new, |server| self.retried_writes(NodeId(server)));
+        retried.retain(|write| happening.deletes_entries() && happening.things.contains(write));
         Some(Happening {
+            retried,
             message: self.message().map(|message| message.0),
             ..happening
         })
@@ -50,6 +56,7 @@ impl StepContext<'_> {
             who: who.into_iter().collect(),
             whom: Vec::new(),
             things: Vec::new(),
+            retried: Vec::new(),
             entries: Vec::new(),
             violates: None,
             moment: self.timeline.moment(),

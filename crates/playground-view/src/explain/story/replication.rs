@@ -13,8 +13,8 @@ use playground_model::StoryKind::{Appended, Committed, Consequence, Notable};
 use playground_model::rule_off::needs_real_majority;
 use playground_model::{Story, label};
 use playground_text::{Text, reasons, story};
-use raft_core::{Body, Index, Message, NodeId, Payload, Reason, Rule};
-use raft_sim::{EventKind, InFlight, MessageId, Packet};
+use raft_core::{Body, Entry, Index, Message, NodeId, Payload, Reason, Rule};
+use raft_sim::{EventKind, InFlight, MessageId, Packet, kv};
 
 use super::step::StepContext;
 
@@ -123,10 +123,10 @@ impl StepContext<'_> {
             None => story::replaced(server, truncated, entries),
         };
         let conflict = reasons::conflict(from.0);
-        let why = if self.world().is_sound() {
-            reasons::never_committed(conflict)
-        } else {
-            conflict
+        let why = match self.retried_writes(id) {
+            _ if !self.world().is_sound() => conflict,
+            retried if retried.is_empty() => reasons::never_committed(conflict),
+            retried => reasons::committed_as_retry(conflict, retried),
         };
         (what, Some(why))
     }
@@ -173,6 +173,39 @@ impl StepContext<'_> {
             }
         }
         (!names.is_empty()).then_some(names)
+    }
+
+    /// The first of the entries that a server deletes in this step, and their number.
+    pub(super) fn deleted_range(&self, server: NodeId) -> Option<(Index, u64)> {
+        let replaced = self.reasons(server).find_map(|reason| match *reason {
+            Reason::EntriesAccepted {
+                matched,
+                appended,
+                truncated: count @ 1..,
+                ..
+            } => Some((Index(matched.0 + 1 - appended), count)),
+            _ => None,
+        });
+        replaced.or_else(|| self.discarded_entries(server))
+    }
+
+    /// Those of the [named](Self::deleted_entry_names) writes that a server deletes in this step, which another leader
+    /// has got again and committed.
+    pub(super) fn retried_writes(&self, server: NodeId) -> Vec<Text> {
+        let world = self.world();
+        let (Some((first, count)), Some(checker)) = (self.deleted_range(server), world.properties()) else {
+            return Vec::new();
+        };
+        let deleted = || (first.0..first.0 + count).filter_map(|index| world.entry_on_disk(server, Index(index)));
+        let is_retried = |write: &&Entry<kv::Command>| {
+            let mut committed = checker.committed().iter_from(first);
+            matches!(write.payload, Payload::Command(_))
+                && committed.any(|(_, copy)| copy.payload == write.payload && copy.term != write.term)
+        };
+        let is_of = |name: &Text, entry: &Entry<kv::Command>| story::entry(label::entry_name(entry)) == *name;
+        let mut names = self.deleted_entry_names(server, first, count).unwrap_or_default();
+        names.retain(|name| deleted().filter(is_retried).any(|write| is_of(name, write)));
+        names
     }
 
     pub(super) fn has_installed_snapshot(&self, server: NodeId) -> bool {

@@ -6,7 +6,7 @@
 
 use playground_model::{Actor, AnswerView, Role, Story, StoryKind, label, property};
 use playground_text::{Arg, reasons, story};
-use raft_core::{Index, NodeId, Payload, Reason, Rule};
+use raft_core::{Index, NodeId, Payload, Reason, Rule, Term};
 use raft_sim::{Command, Event, EventKind, Timeline, Violation, kv};
 
 use super::StateBefore;
@@ -29,6 +29,13 @@ impl StepContext<'_> {
     /// The role of a server after the step; `None` if there is no such server.
     pub(super) fn role(&self, server: NodeId) -> Option<Role> {
         self.world().server(server).map(flight::role)
+    }
+
+    /// A crashed server's term is the one on its disk.
+    pub(super) fn current_term(&self, server: NodeId) -> Option<Term> {
+        let server = self.world().server(server)?;
+        let saved = server.disk().stable().hard_state.current_term;
+        Some(server.node().map_or(saved, raft_core::Node::current_term))
     }
 
     /// The line about one of the step's events, if it gets one. The workload's clients get lines only when something

@@ -16,6 +16,7 @@ pub(super) const CHECKS: Table = &[
     ("term_and_vote_lost", term_and_vote_lost),
     ("term_lost", term_lost),
     ("vote_lost", vote_lost),
+    ("snapshot_lost", snapshot_lost),
     ("starts_from_nothing", starts_from_nothing),
     ("disk_unknown", disk_unknown),
     ("disk_holds_replies", disk_holds_replies),
@@ -66,6 +67,15 @@ fn vote_lost(oracle: &Oracle, claim: &Claim) -> Conditions {
     let had_voted_for_candidate = oracle.before.world.voted_for(server) == Some(candidate);
     let vote_is_not_on_disk = oracle.now.saved_state(server).voted_for != Some(candidate);
     vec![had_voted_for_candidate, vote_is_not_on_disk]
+}
+
+/// "Its snapshot up to entry {last} was not on disk yet and is lost."
+fn snapshot_lost(oracle: &Oracle, claim: &Claim) -> Conditions {
+    let (server, last) = (claim.server(), claim.index("last"));
+    let had_snapshot = oracle.before.snapshot_index(server) >= last;
+    let disk = oracle.now.disk(server);
+    let is_not_on_disk = disk.is_some_and(|disk| disk.stable().snapshot.last.index < last);
+    vec![had_snapshot, is_not_on_disk]
 }
 
 /// "It forgets its term, its vote and its log. Raft relies on all three."

@@ -25,6 +25,8 @@ pub(super) const CHECKS: Table = &[
     ("from_first_entry", from_first_entry),
     ("conflict", conflict),
     ("never_committed", never_committed),
+    ("committed_as_retry", committed_as_retry),
+    ("arrived_late", arrived_late),
     ("leader_in_lower_term", leader_in_lower_term),
     ("previous_missing", previous_missing),
     ("log_empty", log_empty),
@@ -128,6 +130,23 @@ fn never_committed(oracle: &Oracle, claim: &Claim) -> Conditions {
     let mut deleted = oracle.deleted_entries(claim.server()).into_iter();
     let none_was_committed = deleted.all(|entry| !oracle.before.is_entry_committed(entry));
     vec![none_was_committed]
+}
+
+/// "{why} They were never committed, but a retry of {writes} has been."
+fn committed_as_retry(oracle: &Oracle, claim: &Claim) -> Conditions {
+    let mut writes = claim.list("writes").iter();
+    let each_is_committed = writes.all(|write| oracle.has_committed_retry(claim.server(), write));
+    [never_committed(oracle, claim), vec![each_is_committed]].concat()
+}
+
+/// "The message was late: {from} has moved on to term {term}."
+fn arrived_late(oracle: &Oracle, claim: &Claim) -> Conditions {
+    let (from, term) = (claim.id("from"), claim.term("term"));
+    let was_sent_earlier = oracle
+        .sender_and_term()
+        .is_some_and(|(sender, sent_in)| sender == from && sent_in < term);
+    let term_matches = oracle.now.term(from).max(oracle.now.saved_state(from).current_term) == term;
+    vec![was_sent_earlier, term_matches]
 }
 
 /// "{from} sent the message in term {theirs}, but this server had already reached term {mine}."

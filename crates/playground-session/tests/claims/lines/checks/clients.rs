@@ -51,6 +51,12 @@ pub(super) const CHECKS: Table = &[
     ("turns_away", |oracle, fact| {
         reply(oracle, fact).is_some_and(Result::is_err)
     }),
+    ("refuses_during_transfer", |oracle, fact| {
+        matches!(
+            reply(oracle, fact),
+            Some(Err(RetryReason::Refused(Refusal::Transferring { .. })))
+        )
+    }),
     ("retries", |oracle, fact| {
         let attempt = oracle.attempt(fact.named_client("who"));
         request(oracle, fact).is_some() && attempt.is_some_and(|attempt| attempt.refusal.is_none())

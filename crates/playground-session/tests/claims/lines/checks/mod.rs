@@ -67,7 +67,16 @@ fn every_line_has_a_check() {
         "change_is_pending",
         "first_commit_is_pending",
     ];
-    let judged_otherwise = ["time_passes", "writes_and_commits", "and_violated", "rule_is_off"];
+    let judged_otherwise = [
+        "time_passes",
+        "writes_and_commits",
+        "reboots",
+        "and_then",
+        "link_takes_both_ways",
+        "link_fails_both_ways",
+        "and_violated",
+        "rule_is_off",
+    ];
     for kind @ (_, name) in playground_text::names().filter(|(topic, _)| *topic == "beats") {
         let needs_check = !parts.contains(&name) && !judged_otherwise.contains(&name);
         assert_eq!(all().any(|(checked, _)| checked == kind), needs_check, "{name}");

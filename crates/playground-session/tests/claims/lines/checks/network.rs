@@ -2,7 +2,7 @@
 
 use playground_text::{Lang, beats, story};
 use raft_core::NodeId;
-use raft_sim::{Command, EventKind, InFlight, Packet};
+use raft_sim::{Command, EventKind, InFlight, Links, Packet};
 
 use super::{Claim, Oracle, Table, is_time};
 use crate::claims::cluster::Cluster;
@@ -37,6 +37,17 @@ pub(super) const CHECKS: Table = &[
         let link = oracle.now.world.network().link(fact.who(), fact.whom());
         is_time(fact.text("time"), link.latency_us_min, link.latency_us_max)
     }),
+    ("several_links_take", |oracle, fact| match oracle.command() {
+        Some(&Command::SetLatency { us_min, us_max, .. }) => is_time(fact.text("time"), us_min, us_max),
+        _ => false,
+    }),
+    ("link_fails", |oracle, fact| {
+        let (from, to) = (fact.who(), fact.whom());
+        faulty_links(oracle, fact) == Some(Links::One { from, to })
+    }),
+    ("several_links_fail", |oracle, fact| {
+        faulty_links(oracle, fact).is_some()
+    }),
     ("is_lost", is_lost),
     ("are_lost", is_lost),
     ("is_delayed", is_delayed),
@@ -44,6 +55,17 @@ pub(super) const CHECKS: Table = &[
     ("is_duplicated", is_duplicated),
     ("are_duplicated", is_duplicated),
 ];
+
+/// The links that get the `fault` in this step.
+fn faulty_links(oracle: &Oracle, fact: &Claim) -> Option<Links> {
+    let (links, fault) = match *oracle.command()? {
+        Command::SetLoss { on, ppm } => (on, story::loss(ppm)),
+        Command::SetDuplication { on, ppm } => (on, story::duplication(ppm)),
+        Command::SetReordering { on, ppm } => (on, story::reordering(ppm)),
+        _ => return None,
+    };
+    (fault == *fact.text("fault")).then_some(links)
+}
 
 /// Whether the link is cut in each direction.
 fn link(cluster: &Cluster, one: NodeId, other: NodeId) -> [bool; 2] {

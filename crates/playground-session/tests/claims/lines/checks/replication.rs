@@ -35,7 +35,13 @@ pub(super) const CHECKS: Table = &[
         hears(oracle, fact) && deletes(oracle, fact) && !oracle.received_entries().is_empty()
     }),
     ("rejects_old_leader", |oracle, fact| {
-        rejects(oracle, fact) && gets_old_message(oracle, fact) && is_in_term(oracle, fact)
+        rejects(oracle, fact) && gets_old_message(oracle, fact) && is_in_term(oracle, fact) && !is_late(oracle)
+    }),
+    ("rejects_late_message", |oracle, fact| {
+        rejects(oracle, fact) && oracle.sender_and_term() == Some((fact.whom(), fact.term("term"))) && is_late(oracle)
+    }),
+    ("and_retried", |oracle, fact| {
+        oracle.has_committed_retry(fact.who(), fact.text("things"))
     }),
     ("rejects_gap", |oracle, fact| {
         rejects_previous(oracle, fact) && oracle.now.last_position(fact.who()).index < fact.index("index")
@@ -105,6 +111,9 @@ pub(super) const CHECKS: Table = &[
     ("takes_snapshot", |oracle, fact| {
         oracle.now.snapshot_index(fact.who()) == fact.index("index")
             && oracle.decides(fact.who(), |reason| matches!(reason, Reason::Compacted { .. }))
+    }),
+    ("take_snapshots", |oracle, fact| {
+        oracle.decides(fact.who(), |reason| matches!(reason, Reason::Compacted { .. }))
     }),
     ("sends_snapshot", |oracle, fact| {
         let mut messages = oracle.new_messages(fact.who()).into_iter();
@@ -210,6 +219,12 @@ fn installs_snapshot(oracle: &Oracle, fact: &Claim) -> bool {
 fn rejects(oracle: &Oracle, fact: &Claim) -> bool {
     let is_rejection = |body: &Body<_>| body.carries_only_term() || matches!(body, Body::AppendEntriesRejected { .. });
     hears(oracle, fact) && oracle.replies(fact.who(), is_rejection)
+}
+
+/// Whether the sender of the message that arrives has left its term.
+fn is_late(oracle: &Oracle) -> bool {
+    let is_past = |(sender, term)| oracle.now.term(sender).max(oracle.now.saved_state(sender).current_term) > term;
+    oracle.sender_and_term().is_some_and(is_past)
 }
 
 fn rejects_previous(oracle: &Oracle, fact: &Claim) -> bool {

@@ -5,7 +5,7 @@ use playground_session::model::label;
 use playground_session::model::rules::rule_name;
 use playground_text::{Arg, beats, sequence, story};
 use raft_core::{Change, HardState, Index, NodeId, Rule, Settings};
-use raft_sim::{Command, EventKind, Links};
+use raft_sim::{Command, EventKind};
 
 use super::replication::names_entries;
 use super::{Claim, Oracle, Table, is_time};
@@ -41,6 +41,26 @@ pub(super) const FAULTS: Table = &[
     }),
     ("restarts_without_unsaved_vote", |oracle, fact| {
         restarts(oracle, fact) && oracle.crashes[&fact.who()].lost.vote.is_some()
+    }),
+    ("restarts_without_snapshot", |oracle, fact| {
+        restarts(oracle, fact)
+            && oracle.now.snapshot_index(fact.who()) < oracle.crashes[&fact.who()].node.snapshot().last.index
+    }),
+    ("clock_runs_fast", |oracle, fact| {
+        drifts(oracle, fact, fact.number("ppm").cast_signed())
+    }),
+    ("clock_runs_slow", |oracle, fact| {
+        drifts(oracle, fact, -fact.number("ppm").cast_signed())
+    }),
+    ("clock_is_right", |oracle, fact| drifts(oracle, fact, 0)),
+    ("disk_takes", |oracle, fact| match oracle.command() {
+        Some(Command::SetDisk { server, disk }) => {
+            *server == Some(fact.who()) && is_time(fact.text("time"), disk.write_us_min, disk.write_us_max)
+        }
+        _ => false,
+    }),
+    ("will_fail_to_write", |oracle, fact| {
+        oracle.command() == Some(&Command::FailWrite { server: fact.who() })
     }),
     ("restarts_in_older_term", |oracle, fact| {
         restarts(oracle, fact)
@@ -110,6 +130,11 @@ fn clock_jumps(oracle: &Oracle, fact: &Claim, sign: i64) -> bool {
         by_us: sign * fact.number("us").cast_signed(),
     };
     oracle.command() == Some(&jump)
+}
+
+fn drifts(oracle: &Oracle, fact: &Claim, ppm: i64) -> bool {
+    matches!(oracle.command(), Some(&Command::SetDrift { server, .. }) if server == fact.who())
+        && oracle.now.world.drift_ppm(fact.who()) == ppm
 }
 
 fn is_requested(oracle: &Oracle, fact: &Claim) -> bool {
@@ -197,20 +222,12 @@ fn has_timeout(settings: &Settings, fact: &Claim) -> bool {
 
 /// The line quotes the story's words for a setting. Each number in them must be one of the command's.
 fn sets(oracle: &Oracle, fact: &Claim) -> bool {
-    let ends = |links| match links {
-        Links::All => Vec::new(),
-        Links::One { from, to } => vec![from.0, to.0],
-    };
     let numbers = match oracle.command().cloned() {
-        Some(Command::SetDrift { server, ppm }) => vec![server.0, ppm.unsigned_abs()],
-        Some(Command::SetDisk { server, disk }) => {
-            vec![server.unwrap_or_default().0, disk.write_us_min, disk.write_us_max]
-        }
-        Some(Command::FailWrite { server }) => vec![server.0],
+        Some(Command::SetDisk { disk, .. }) => vec![disk.write_us_min, disk.write_us_max],
         Some(Command::SetLatency { us_min, us_max, .. }) => vec![us_min, us_max],
         Some(
-            Command::SetLoss { on, ppm } | Command::SetDuplication { on, ppm } | Command::SetReordering { on, ppm },
-        ) => [ends(on), vec![ppm]].concat(),
+            Command::SetLoss { ppm, .. } | Command::SetDuplication { ppm, .. } | Command::SetReordering { ppm, .. },
+        ) => vec![ppm],
         _ => return false,
     };
     fact.args.iter().all(|(_, arg)| has_only(arg, &numbers))

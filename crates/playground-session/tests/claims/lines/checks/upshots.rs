@@ -41,6 +41,9 @@ pub(super) const CHECKS: Table = &[
             && !oracle.now.has_rule(Rule::RandomizedTimeouts)
             && !oracle.was_timer_forced(fact.who())
     }),
+    ("pre_votes_keep_failing", |oracle, fact| {
+        times_out(oracle, fact) && oracle.before.is_pre_candidate(fact.who()) && oracle.now.is_pre_candidate(fact.who())
+    }),
     ("catches_up", catches_up),
     ("catches_up_without_snapshot", |oracle, fact| {
         let lacked = oracle.before.last_position(fact.who()).index.next();

@@ -4,13 +4,13 @@ use playground_model::cluster::Switch;
 use playground_model::rules::rule_name;
 use playground_model::{Actor, AnswerView, Role, label};
 use playground_text::{Text, beats as words, story};
-use raft_core::{Index, NodeId, ReadMode, Refusal, Settings, Term};
+use raft_core::{Index, NodeId, Payload, ReadMode, Refusal, Settings, Term};
 use raft_sim::{ClientId, Command, Event, EventKind, Links, MessageId, Operation, RetryReason};
 
 use super::super::commands::duration_text;
 use super::super::step::StepContext;
 use crate::effects::log_before;
-use crate::explain::happening::{Answer, Happening, LinkChange, What};
+use crate::explain::happening::{Answer, Happening, LinkChange, LinkSetting, LinkValue, What};
 use crate::queries::is_down;
 use crate::sequence::operator_request;
 
@@ -60,10 +60,27 @@ impl StepContext<'_> {
                 on: Links::One { from, to },
                 us_min,
                 us_max,
-            } => {
-                let what = What::LinkTakes(duration_text(us_min, us_max));
-                return Some(self.between(what, Actor::Server(from.0), Actor::Server(to.0)));
-            }
+            } => sets_link(from, to, LinkValue::Latency(duration_text(us_min, us_max))),
+            Command::SetLoss {
+                on: Links::One { from, to },
+                ppm,
+            } => sets_link(from, to, LinkValue::Fault(story::loss(ppm))),
+            Command::SetDuplication {
+                on: Links::One { from, to },
+                ppm,
+            } => sets_link(from, to, LinkValue::Fault(story::duplication(ppm))),
+            Command::SetReordering {
+                on: Links::One { from, to },
+                ppm,
+            } => sets_link(from, to, LinkValue::Fault(story::reordering(ppm))),
+            Command::SetDrift { server, .. } => What::ClockDrifts {
+                ppm: self.world().drift_ppm(server),
+            },
+            Command::SetDisk {
+                server: Some(_),
+                ref disk,
+            } => What::DiskTakes(duration_text(disk.write_us_min, disk.write_us_max)),
+            Command::FailWrite { .. } => What::WillFailToWrite,
             Command::Delay { message, .. } => return self.about_message(What::IsDelayed, message),
             Command::SetRule { rule, on } => {
                 return Some(Happening {
@@ -77,9 +94,7 @@ impl StepContext<'_> {
             Command::SetServerSettings { ref settings, .. } => {
                 What::GetsSettings(new_timeout(self.world().settings(), settings))
             }
-            Command::SetDrift { .. }
-            | Command::SetDisk { .. }
-            | Command::FailWrite { .. }
+            Command::SetDisk { .. }
             | Command::SetLatency { .. }
             | Command::SetLoss { .. }
             | Command::SetDuplication { .. }
@@ -145,20 +160,31 @@ impl StepContext<'_> {
             .rev()
             .filter(|event| event.server == Some(server));
         let crash = own_events.find(|event| matches!(event.kind, EventKind::Crashed { .. }));
+        if let Some(entries) = crash.and_then(|crash| self.lost_entries(server, crash)) {
+            return Happening {
+                things: vec![entries],
+                ..restart(What::Restarts)
+            };
+        }
         match crash.map(|crash| (crash, &crash.kind)) {
-            Some((crash, &EventKind::Crashed { kept, had, .. })) if kept < had => {
-                let log = log_before(self.timeline, crash, server);
-                let only = log.as_ref().and_then(|log| log.get(had));
-                Happening {
-                    things: vec![story::entry(label::entries_name(only, kept.next(), had))],
-                    ..restart(What::Restarts)
-                }
-            }
             Some((_, EventKind::Crashed { lost_vote: Some(_), .. })) => restart(What::RestartsWithoutVote),
             Some((_, EventKind::Crashed { lost_term: Some(_), .. })) => restart(What::RestartsInOlderTerm(term.0)),
             _ if term == Term(0) && self.world().last_durable(server) == Index(0) => restart(What::RestartsEmpty),
+            Some((crash, _)) if self.lost_snapshot(server, crash).is_some() => restart(What::RestartsWithoutSnapshot),
             _ => restart(What::Restarts),
         }
+    }
+
+    /// The name of the entries that a crash has destroyed. A mere no-op is not worth a mention.
+    fn lost_entries(&self, server: NodeId, crash: &Event) -> Option<Text> {
+        let (first, last) = match crash.kind {
+            EventKind::Crashed { kept, had, .. } if kept < had => (kept.next(), had),
+            _ => return None,
+        };
+        let log = log_before(self.timeline, crash, server);
+        let newest = log.as_ref().and_then(|log| log.get(last));
+        let is_no_op = first == last && newest.is_some_and(|entry| entry.payload == Payload::NoOp);
+        (!is_no_op).then(|| story::entry(label::entries_name(newest, first, last)))
     }
 
     /// What the network does to a message, and what clients send and receive.
@@ -224,6 +250,7 @@ impl StepContext<'_> {
                     {
                         What::Redirects { leader: leader.0 }
                     }
+                    RetryReason::Refused(Refusal::Transferring { .. }) => What::RefusesDuringTransfer,
                     _ => What::TurnsAway,
                 };
                 self.between(what, Actor::Server(from.0), own(client)?)
@@ -241,6 +268,11 @@ impl StepContext<'_> {
         let (from, to) = self.ends(message)?;
         Some(self.between(what, from, to))
     }
+}
+
+fn sets_link(from: NodeId, to: NodeId, value: LinkValue) -> What {
+    let links = [(from.0, to.0)].into();
+    What::SetsLinks(LinkSetting { value, links })
 }
 
 /// A write has the same name as its entry.

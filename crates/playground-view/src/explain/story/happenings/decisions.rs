@@ -116,13 +116,6 @@ impl StepContext<'_> {
         }
     }
 
-    /// A crashed server's term is the one on its disk.
-    fn current_term(&self, server: NodeId) -> Option<Term> {
-        let server = self.world().server(server)?;
-        let saved = server.disk().stable().hard_state.current_term;
-        Some(server.node().map_or(saved, raft_core::Node::current_term))
-    }
-
     /// Whether the campaign is over that the arriving request is from.
     fn has_moved_on(&self, candidate: NodeId) -> bool {
         let Some(request) = self.arrived_vote_request() else {
@@ -286,6 +279,9 @@ impl StepContext<'_> {
             }
             Reason::EntriesRejected { from, by } => {
                 let what = match by {
+                    EntriesRejection::LowerTerm { theirs, .. } if self.current_term(from) > Some(theirs) => {
+                        What::RejectsLateMessage { term: theirs.0 }
+                    }
                     EntriesRejection::LowerTerm { mine, .. } => What::RejectsOldLeader { term: mine.0 },
                     EntriesRejection::PreviousMissing { previous, .. } => What::RejectsGap {
                         index: previous.index.0,
@@ -311,7 +307,7 @@ impl StepContext<'_> {
             Reason::TransferAbandoned { to } => (What::AbandonsTransfer, Some(to)),
             Reason::Compacted { last, .. } => {
                 let what = What::TakesSnapshot {
-                    index: last.index.0,
+                    index: Some(last.index.0),
                     is_ordered: self.command().is_some(),
                 };
                 (what, None)
@@ -330,16 +326,7 @@ impl StepContext<'_> {
 
     /// The names of the entries that a server deletes in this step, if they have short names.
     pub(super) fn deleted_entries(&self, server: NodeId) -> Vec<Text> {
-        let deleted = self.reasons(server).find_map(|reason| match *reason {
-            Reason::EntriesAccepted {
-                matched,
-                appended,
-                truncated: count @ 1..,
-                ..
-            } => Some((Index(matched.0 + 1 - appended), count)),
-            _ => None,
-        });
-        let Some((first, count)) = deleted.or_else(|| self.discarded_entries(server)) else {
+        let Some((first, count)) = self.deleted_range(server) else {
             return Vec::new();
         };
         // Without a rule, a server also deletes the entries that it appends again at once.
