@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::example::{Chapter, Example, WITH};
 use search::SearchIndex;
 
-pub use search::SearchHit;
+pub use search::{Article, SearchHit};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Library {

@@ -19,6 +19,9 @@ crate::texts! {
     /// The link to the comparison article, and the article's file in this language.
     comparison = "How does Raft compare with Multi-Paxos, VR and ZAB?", "Raft 与 Multi-Paxos、VR、ZAB 有什么区别？";
     comparison_address = "compare.html", "compare.zh.html";
+    /// The same for the tutorial's section on Byzantine faults.
+    limits = "What does Raft not promise?", "Raft 不保证什么？";
+    limits_address = "learn.html#limits", "learn.zh.html#limits";
     tutorial_address = "learn.html", "learn.zh.html";
     // What to do next in a step. Each must fit on one line on a phone, so that the steps do not shift.
     restart_and_cut_off(down: Vec<crate::Text>) = "Restart {down}, then cut off the leader", "重启 {down}，再隔离 Leader";

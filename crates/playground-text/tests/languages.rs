@@ -119,6 +119,7 @@ const UNTRANSLATED_TEXTS: &[&str] = &[
     "tutorial_address",
     "comparison",
     "comparison_address",
+    "limits_address",
 ];
 
 /// The topics that quote scenarios, whose keywords are English in every language.

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use playground_session::model::example::{Chapter, Example};
-use playground_session::model::library::{Library, SearchHit};
+use playground_session::model::library::{Article, Library, SearchHit};
 use playground_session::session::Action;
 use playground_text::{Lang, controls, examples as words, first_steps, practice, problems};
 use wasm_bindgen::JsCast;
@@ -132,6 +132,11 @@ fn content(props: &Props, library: &Library) -> Html {
     } else {
         Vec::new()
     };
+    let articles = if is_search {
+        library.articles(&props.query)
+    } else {
+        Vec::new()
+    };
     // The class follows a Chinese lecture, so that is what most Chinese readers have come for.
     let mut chapters = Vec::from_iter(&library.chapters);
     if props.ui.locale.lang == Lang::Zh {
@@ -140,16 +145,14 @@ fn content(props: &Props, library: &Library) -> Html {
     html! {
         <>
             <span class="unseen" aria-live="polite">
-                { is_search.then(|| controls::results(found.len() as u64).text(props.ui.locale)) }
+                { is_search.then(|| controls::results((found.len() + articles.len()) as u64).text(props.ui.locale)) }
             </span>
             if is_search {
-                { search_results(props, &found) }
+                { search_results(props, &found, &articles) }
             }
             if found.is_empty() {
                 { for chapters.iter().enumerate().map(|(nth, chapter)| section(props, chapter, nth == 0)) }
-                <a class="to-tutorial" href={first_steps::comparison_address().text(props.ui.locale)}>
-                    { first_steps::comparison().text(props.ui.locale) }
-                </a>
+                { article_link(props, Article::Comparison) }
             }
         </>
     }
@@ -224,10 +227,11 @@ fn part(props: &Props, title: &str, examples: &[Rc<Example>]) -> Html {
     }
 }
 
-fn search_results(props: &Props, found: &[SearchHit]) -> Html {
+fn search_results(props: &Props, found: &[SearchHit], articles: &[Article]) -> Html {
     html! {
         <div role="group">
-            if found.is_empty() {
+            <>{ for articles.iter().map(|&article| article_link(props, article)) }</>
+            if found.is_empty() && articles.is_empty() {
                 <p>{ words::nothing_found().text(props.ui.locale) }</p>
             }
             if found.first().is_some_and(|best| best.is_weak) {
@@ -236,6 +240,14 @@ fn search_results(props: &Props, found: &[SearchHit]) -> Html {
             { for found.iter().map(|hit| example_button(props, &hit.example, hit.question)) }
         </div>
     }
+}
+
+fn article_link(props: &Props, article: Article) -> Html {
+    let (title, address) = match article {
+        Article::Comparison => (first_steps::comparison(), first_steps::comparison_address()),
+        Article::Limits => (first_steps::limits(), first_steps::limits_address()),
+    };
+    html! { <a class="to-tutorial" href={address.text(props.ui.locale)}>{ title.text(props.ui.locale) }</a> }
 }
 
 /// One example. A search result also shows the matching question and its answer.

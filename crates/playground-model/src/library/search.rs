@@ -32,6 +32,18 @@ pub struct SearchHit {
     pub is_weak: bool,
 }
 
+/// A page beside the playground that answers what no example does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Article {
+    /// Raft beside Multi-Paxos, VR and ZAB.
+    Comparison,
+    /// The tutorial's section on what Raft does not promise.
+    Limits,
+}
+
+/// Each article's term in `synonyms.txt`.
+const ARTICLES: [(&str, Article); 2] = [("paxos", Article::Comparison), ("byzantine", Article::Limits)];
+
 /// Results that score less than this share of the best score are dropped.
 const SHARE_MIN: f32 = 0.5;
 /// A match is weak if it scores less than `STRONG_SCORE_MIN`, or leads the fourth-best example by less than
@@ -49,6 +61,13 @@ impl Library {
             Some(hit) if !hit.is_weak => problems::other_example(id, &hit.example.id, &hit.example.title),
             _ => problems::no_example(id),
         }
+    }
+
+    /// The articles whose subjects a query names.
+    pub fn articles(&self, query: &str) -> Vec<Article> {
+        let query = self.index().query(query);
+        let named = ARTICLES.into_iter().filter(|(term, _)| query.has_term(term));
+        named.map(|(_, article)| article).collect()
     }
 
     /// Whether the search completes and corrects the words `typed` to the words `meant`.

@@ -3,6 +3,7 @@
 //! Each example has a title and a list of questions with their answers. A search hit names an example and, if it was
 //! found through one of those questions, that question's index.
 
+use playground_model::library::Article;
 use playground_model::library::SearchHit;
 use playground_text::Lang;
 use playground_view::library;
@@ -238,6 +239,25 @@ fn a_question_that_no_example_answers_has_no_results() {
     ] {
         assert_eq!(library.search(query), [], "{query}");
     }
+}
+
+#[test]
+fn a_question_that_an_article_answers_leads_there() {
+    let library = library(Lang::Zh);
+    for (query, article) in [
+        ("paxos", Article::Comparison),
+        ("raft和paxos的区别", Article::Comparison),
+        ("拜占庭", Article::Limits),
+    ] {
+        assert_eq!(library.articles(query), [article], "{query}");
+    }
+    assert_eq!(library.articles("split vote"), []);
+}
+
+#[test]
+fn a_question_about_choosing_timeouts_finds_its_example() {
+    let hits = library(Lang::Zh).search("选举超时时间怎么设置");
+    assert_eq!(&*hits[0].example.id, "impatient-followers");
 }
 
 #[test]

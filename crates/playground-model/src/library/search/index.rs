@@ -160,6 +160,13 @@ impl Index {
     }
 }
 
+impl Query {
+    pub(super) fn has_term(&self, term: &str) -> bool {
+        let term = Feature::Term(term.into());
+        self.terms.iter().any(|(feature, _)| *feature == term)
+    }
+}
+
 impl IndexedExample {
     /// Indexes an example and teaches the speller its words.
     fn new(example: &Rc<Example>, lexicon: &Lexicon, speller: &mut Speller) -> IndexedExample {
