@@ -206,11 +206,28 @@ test("Continue also leads through the optional figure of the rules", async ({ pa
   await expect(scene.root.locator("button.primary:visible")).toHaveCount(0);
   await scene.button.click();
   await scene.expectResult("c1 was told x=1");
+  await expect(scene.lit).toBeInViewport();
   await scene.button.click();
   await scene.expectResult("S1 is down and somebody leads");
   await scene.button.click();
   await scene.expectToHold("S1 is up and the leader is past term 2");
-  await scene.expectLabel("done");
+  await expect(scene.lit).toBeInViewport();
+  // The task is to get two leaders.
+  await scene.expectLabel("read-on");
+});
+
+test("a double click on Continue takes one step", async ({ page }) => {
+  const scene = await Scene.open(page, "ballot", "1000");
+  await scene.button.dblclick();
+  await expect(scene.words.first()).toHaveAttribute("aria-current");
+});
+
+test("a figure's buttons stay out of sight until its figure is seen or the scene before is gone", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const scene = await Scene.open(page, "ballot", "1");
+  await scene.root.locator("figure").evaluate((figure) => scrollBy(0, figure.getBoundingClientRect().top - 650));
+  await expect(scene.root.locator("figure")).toBeInViewport();
+  await expect(scene.button).not.toBeInViewport();
 });
 
 test("a press of Continue before the element has loaded is not lost", async ({ page }) => {

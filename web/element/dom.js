@@ -16,7 +16,7 @@ export function html(tag, attributes = {}, ...children) {
 /**
  * @param {string} className
  * @param {string} words
- * @param {() => void} act
+ * @param {(click: MouseEvent) => void} act
  */
 export function button(className, words, act) {
   const element = html("button", { type: "button", class: className }, words);

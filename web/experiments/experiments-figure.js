@@ -108,7 +108,7 @@ export class Figure {
   #createButtons() {
     const words = this.#words;
     const buttons = {
-      run: button("run", words("run"), () => this.#onRunButton()),
+      run: button("run", words("run"), (event) => this.#onRunButton(event)),
       clear: button("", words("clear"), () => this.#clear()),
       watch: button("", words("watch"), () => this.#replayChoice(this.#buttons.watch)),
       table: button("quiet", words("table"), () => this.#setTableOpen(!this.#table.classList.contains("open"))),
@@ -145,8 +145,13 @@ export class Figure {
     return this.#words(this.#running ? "stop" : "run");
   }
 
-  /** One button serves as Run, Stop and Reload. */
-  #onRunButton() {
+  /**
+   * One button serves as Run, Stop and Reload.
+   * @param {MouseEvent} click
+   */
+  #onRunButton({ detail: clicks }) {
+    // A double click must not stop the run that it has started.
+    if (clicks === 2) return;
     if (this.#isOutdated) location.reload();
     else if (this.#running) this.stop();
     else this.run();

@@ -19,6 +19,15 @@ export function addControls() {
     controlsByScene.set(scene, new Controls(scene));
   }
 
+  // While one scene is in sight, the next one's buttons would pass for its own if they waited at the window's edge.
+  const scenes = queryAll(document, ".scene");
+  const observer = new IntersectionObserver((changes) => {
+    for (const { target, isIntersecting } of changes) {
+      scenes[scenes.findIndex((scene) => scene === target) + 1]?.classList.toggle("upcoming", isIntersecting);
+    }
+  });
+  for (const scene of scenes) observer.observe(scene);
+
   // Listen on the document: a listener on the element would load it before the reader scrolls near.
   for (const name of ["raft-change", "raft-error"]) {
     document.addEventListener(name, (event) => {
@@ -54,7 +63,10 @@ class Controls {
     startButton.hidden = this.#story.steps.length === 0;
     startButton.addEventListener("click", () => this.#startAgain());
     playButton.addEventListener("click", () => this.#playOrPause());
-    continueButton.addEventListener("click", () => this.#continue());
+    continueButton.addEventListener("click", ({ detail: clicks }) => {
+      // A double click must not skip a step.
+      if (clicks !== 2) this.#continue();
+    });
     this.#playButton = playButton;
     this.#continueButton = continueButton;
     this.#update();
@@ -144,7 +156,8 @@ class Controls {
     for (const step of steps) step.ariaCurrent = step === current ? "step" : null;
 
     const hasSteps = steps.length > 0;
-    if (nextMove.kind === "read-on") showLabel(this.#continueButton, hasSteps ? "done" : "read-on");
+    const hasOpenTask = Boolean(this.#scene.querySelector('[data-goal]:not([data-verdict="solved"])'));
+    if (nextMove.kind === "read-on") showLabel(this.#continueButton, hasSteps && !hasOpenTask ? "done" : "read-on");
     else showLabel(this.#continueButton, nextMove.kind === "reveal" ? "reveal" : "continue");
 
     // Within the story, only Continue starts playback.

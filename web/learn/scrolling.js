@@ -27,9 +27,9 @@ export function showWithFigure(text, essential = text) {
   const scroll = new ScrollRange();
   const textBox = text.getBoundingClientRect();
   const place = placeInText(figure);
-  // If scrolling moves the figure, it comes first, because its Continue button must remain within reach.
-  if (textBox.bottom <= place.top || !isSticky(figure)) scroll.keep(place, 0, innerHeight);
   scroll.keep(essential.getBoundingClientRect(), top, bottom);
+  // If scrolling moves the figure, it matters more than the rest of the text.
+  if (textBox.bottom <= place.top || !isSticky(figure)) scroll.keep(place, 0, innerHeight);
   scroll.keep(textBox, top, bottom);
   scroll.keep(figure.getBoundingClientRect(), 0, innerHeight);
   scrollSmoothly(scroll.shortest);
