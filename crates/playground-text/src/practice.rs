@@ -86,7 +86,6 @@ crate::texts! {
         "已开启提问。让 Leader 宕机、让某个节点超时，或者向有故障的集群写入，页面就会请你猜接下来会怎样。";
     asking = "Asking", "提问中";
     next_move_after(what: Text) = "{what}. What is your next move?", "{what}。下一步怎么走？";
-    dead_end_after(what: Text) = "Not solved: {what}. You are out of moves.", "没有解开：{what}。步数已经用完。";
     stop_asking = "Stop asking", "不再提问";
     go_on = "Continue", "继续";
     what_next = "What happens next?", "接下来会怎样？";

@@ -17,9 +17,9 @@ crate::texts! {
     led_by(server, term) = "{server:name} leads term {term}", "{server:name} 是任期 {term} 的 Leader";
     no_leader = "no leader", "没有 Leader";
     begins_at = "branches off at", "分岔于";
-    there(what: Text) = "there: {what}", "该分支：{what}";
-    here(what: Text) = "here: {what}", "当前分支：{what}";
-    later(us, what: Text) = "{us:s} s {what}", "{us:s} 秒 {what}";
+    there(what: Text) = "its first action: {what}", "它的第一个操作：{what}";
+    here(what: Text) = "the current branch’s: {what}", "当前分支的：{what}";
+    later(us, what: Text) = "{what} (at {us:s} s)", "{what}（{us:s} 秒）";
     nothing_done = "no action", "没有操作";
     switch = "Switch to it", "切换到此分支";
     compare = "Compare", "对比";
@@ -27,7 +27,7 @@ crate::texts! {
 
     // What was done in a branch, in a few words.
 
-    client_request(client, label: &str) = "client {client}: {label}", "客户端 {client}：{label}";
+    client_request(client, label: &str) = "C{client} requested {label}", "C{client} 请求 {label}";
     partitioned = "network partition", "网络分区";
     all_links_healed = "all links healed", "恢复全部链路";
     message_dropped = "a message dropped", "丢弃一条消息";

@@ -37,7 +37,7 @@ crate::texts! {
     question = "Which failures does it survive?", "哪些故障扛得住？";
     copy_link = "Copy link", "复制链接";
     survives_any = "The cluster survives the loss of any one zone.", "任何一个机房宕机，集群都能继续写入。";
-    stopped_by(zones: Vec<crate::Text>) = "The cluster cannot survive the loss of {zones}.", "一宕机就会让集群停摆的机房：{zones}。";
+    stopped_by(zones: Vec<crate::Text>) = "Losing {zones|zone|any one of the zones} {zones} stops the cluster.", "一宕机就会让集群停摆的机房：{zones}。";
     stopped_by_any = "Losing any one zone stops the cluster.", "任何一个机房宕机，集群都无法写入。";
     unstable = "Any one zone could fail and leave a majority, but elections do not always succeed.", "任何一个机房宕机，多数派都还在，但不一定选得出 Leader。";
     survives_servers(servers) = "The cluster survives the loss of {servers} {servers|server|servers}, but no more.", "最多可以有 {servers} 个节点宕机，再多就无法写入。";

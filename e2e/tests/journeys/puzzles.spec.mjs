@@ -2,7 +2,7 @@
 //
 // Each `stop(name)` is a checkpoint, which asserts that every control on the page is usable.
 
-import { ANY, anyOf, inOrder, startingWith, t } from "../../support/texts.mjs";
+import { inOrder, startingWith, t } from "../../support/texts.mjs";
 import { expect } from "../playground.mjs";
 import { journey, Visitor } from "./journey.mjs";
 
@@ -62,7 +62,7 @@ journey("three puzzles in a row", async ({ page, stop, stranger }) => {
   await openNextPuzzle("Two links are enough");
   await clickLink(student, 1, 2);
   await clickLink(student, 3, 4);
-  await expect(guide).toContainText(anyOf(t("practice.dead_end"), t("practice.dead_end_after", ANY)));
+  await expect(guide).toContainText(t("practice.dead_end"));
 
   await stop("a dead end");
   await guide.getByRole("button", { name: t("practice.undo_move") }).click();

@@ -193,8 +193,7 @@ fn feedback(props: &Props) -> Html {
         AttemptResult::Solved { .. } => Html::default(),
         AttemptResult::Open { .. } if attempt.is_from_link => refusal(words::link_unsolved()),
         AttemptResult::Open { .. } => match (open.hint, props.latest.clone()) {
-            (Some(Hint::DeadEnd), Some(latest)) => refusal(words::dead_end_after(latest)),
-            (Some(Hint::DeadEnd), None) => refusal(words::dead_end()),
+            (Some(Hint::DeadEnd), _) => refusal(words::dead_end()),
             (Some(Hint::TryMore), Some(latest)) => task(words::next_move_after(latest)),
             (Some(hint), _) => task(goals::instruction(hint)),
             (None, _) => Html::default(),

@@ -166,7 +166,8 @@ fn a_write_takes_the_round_trip_to_the_nearest_majority_and_a_disk_write() {
 #[test]
 fn the_summary_names_the_zone_that_must_not_fail() {
     for (zones, verdict) in [
-        ("east:3+west:2", "The cluster cannot survive the loss of east."),
+        ("east:3+west:2", "Losing zone east stops the cluster."),
+        ("2+2+1L", "Losing any one of the zones A and B stops the cluster."),
         ("2+2", "Losing any one zone stops the cluster."),
         ("2+2+1", "The cluster survives the loss of any one zone."),
     ] {
