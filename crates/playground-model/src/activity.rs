@@ -162,8 +162,10 @@ pub struct Effect {
 pub enum EffectKind {
     TimedOut,
     Elected,
-    /// The server refused a request from a client or an administrator.
+    /// The server has refused an operator's request. A client's refusal is a message.
     Refused,
+    /// With a rule off, a denied vote has reset the election timer.
+    TimerReset,
     /// The server's clock was set forward, or back if this is negative.
     ClockJumped {
         by_us: i64,

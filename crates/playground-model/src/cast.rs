@@ -28,16 +28,15 @@ pub struct Cast {
     pub wants_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.
     pub is_busy: bool,
-    /// The symbols at and between the stops, in the order of their appearance.
+    /// The symbols at and between the stops.
     pub symbols: Vec<Symbol>,
-    /// The step of the simulation from which each of `symbols` may be seen. Empty if the reader decides what happens.
-    pub symbol_steps: Vec<u64>,
+    /// The symbols at each stop and on the way there. Empty if the reader decides what happens.
+    pub symbols_by_step: Vec<Vec<Symbol>>,
     /// The symbols at each stop. Empty if the reader decides what happens.
     pub symbols_by_stop: Vec<Vec<Symbol>>,
 }
 
-/// A mark without words of its own, which the picture's key can explain. Symbols that appear together are listed in
-/// this order.
+/// A mark without words of its own, which the picture's key can explain. It lists them in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Symbol {
     Committed,
@@ -94,13 +93,5 @@ impl Symbol {
             M::VoteDenied | M::Rejected | M::TimeoutNow | M::Snapshot => return None,
             M::Entries(_) | M::Request | M::Answer | M::RequestRejected => return None,
         })
-    }
-}
-
-impl Cast {
-    /// How many of the symbols have appeared by a step of the simulation.
-    pub fn symbols_seen(&self, step: u64) -> usize {
-        let upcoming = self.symbol_steps.iter().filter(|&&first| first > step);
-        self.symbols.len() - upcoming.count()
     }
 }

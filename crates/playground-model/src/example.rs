@@ -299,19 +299,17 @@ pub struct OpenExample {
     /// What the user should do next.
     pub hint: Option<Hint>,
     pub subject: Option<Subject>,
-    /// How many of the cast's symbols have appeared.
-    pub symbols_seen: usize,
 }
 
 impl OpenExample {
-    /// An example in a saved picture: at a stop, or else between two.
-    pub fn pictured(example: Rc<Example>, stop: Option<usize>) -> OpenExample {
+    /// An example in a saved picture: at a stop, or else between two at the time `now_us`.
+    pub fn pictured(example: Rc<Example>, stop: Option<usize>, now_us: u64) -> OpenExample {
+        let passed = example.stops.partition_point(|stop| stop.us < now_us);
         OpenExample {
             address: Rc::clone(&example.id),
-            symbols_seen: example.cast.symbols.len(),
             example,
             answer: None,
-            reached: stop.map_or(0, |stop| stop + 1),
+            reached: stop.map_or(passed, |stop| stop + 1),
             is_running: stop.is_none(),
             has_left: false,
             return_number: stop.unwrap_or(0) + 1,

@@ -71,7 +71,8 @@ pub enum Layer {
     Waits,
     /// Each participant's state, above and below the events of a sequence diagram.
     States,
-    /// The moment at which a write reaches a disk, in a sequence diagram.
+    /// The moment at which a write reaches a disk, in a sequence diagram. In an example's ring, what a server has yet
+    /// to save.
     Disks,
     /// The results of comparisons, in a log table that cannot draw their messages. Authors cannot name it.
     Verdicts,
@@ -213,7 +214,7 @@ impl Layers {
     /// Whether a picture looks different with these layers than with the default ones.
     pub fn differ_from_default_in(self, picture: PictureKind) -> bool {
         let used = match picture {
-            PictureKind::Ring => !make_bitflags!(Layer::{Progress | Fields | Waits | States | Disks}),
+            PictureKind::Ring => !make_bitflags!(Layer::{Progress | Fields | Waits | States}),
             PictureKind::Logs => make_bitflags!(Layer::{
                 Values | Leader | Roles | Terms | Links | Commits | Progress | Details | Key | QuietNoOps
                     | Actions | Timeline | FigureTimeline

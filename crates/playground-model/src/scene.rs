@@ -173,6 +173,12 @@ impl Scene {
         Some(open.example.cast.symbols_by_stop.get(open.reached.checked_sub(1)?)?)
     }
 
+    /// The symbols of the step that the reader is watching.
+    pub fn symbols_of_step(&self) -> Option<&[Symbol]> {
+        let open = self.example.as_ref().filter(|open| open.is_followed())?;
+        Some(open.example.cast.symbols_by_step.get(open.shown_number() - 1)?)
+    }
+
     /// The current stop, but only while playback is paused exactly at it.
     fn stop_at_cursor(&self) -> Option<&Stop> {
         let is_at_stop = !self.playing && self.example.as_ref()?.is_at_stop;
@@ -253,13 +259,15 @@ impl Scene {
         self.subtitle.as_ref()?.focus.as_ref()
     }
 
-    /// What the subtitle or the current caption points at. In the tour, the servers depend on what the user has done.
+    /// What the subtitle, the current caption or a trace's violation points at. In the tour, the servers depend on
+    /// what the user has done.
     pub fn pointed_at(&self) -> Vec<Target> {
         if let Some(focus) = self.focus() {
             return self.highlighted_by(focus);
         }
         let Some((open, stop)) = self.example.as_ref().zip(self.current_stop()) else {
-            return Vec::new();
+            let trace = self.trace.as_ref().and_then(TraceHandle::open);
+            return Vec::from_iter(trace.and_then(|trace| trace.violated_index).map(Target::Index));
         };
         let mut targets = actors_pointed_at(open, stop);
         targets.extend(stop.entries.iter().copied().map(Target::Index));

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use playground_text::Text;
 
-use super::{Comparison, Effect, EffectKind, MessageView};
+use super::{Comparison, Effect, EffectKind, Focus, MessageView};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Staging {
@@ -18,6 +18,15 @@ pub struct Staging {
     pub comparison: Option<(Comparison, Phase)>,
     /// The cluster times at which the film rests, in order.
     pub rests_us: Rc<[u64]>,
+    pub past_focus: Option<PastFocus>,
+}
+
+/// The focus of a line that is over. What has receded under it stays so, until the next line begins.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PastFocus {
+    pub focus: Focus,
+    /// The cluster time at which the line has ended.
+    pub until_us: u64,
 }
 
 /// How far a comparison has come.
@@ -63,6 +72,7 @@ impl Staging {
         Staging {
             comparison: self.comparison.map(settled),
             request: self.request.map(|(text, server, _)| (text, server, Share::WHOLE)),
+            past_focus: self.past_focus,
             ..Staging::default()
         }
     }

@@ -51,6 +51,8 @@ pub struct OpenTrace {
     pub checked: Text,
     /// The violated guarantees, earliest first.
     pub broken: Rc<[TraceViolation]>,
+    /// The log index at which a guarantee is violated, while the cursor is at that violation.
+    pub violated_index: Option<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,6 +9,7 @@ use playground_text::trace;
 
 use crate::example::OpenExample;
 use crate::sequence_options::PictureKind;
+use crate::table::Omissions;
 use crate::{
     Cargo, Comparison, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL, Role,
     Scene, Selection, ServerView,
@@ -33,7 +34,8 @@ impl Layers {
             && !layers.has(Layer::Values)
             && scene.notes().is_empty()
             && scene.staging.comparison.is_none()
-            && !scene.hides_no_ops()
+            && !scene.is_narrated()
+            && !scene.ring_omissions().affect(PictureKind::Ring)
             && !scene.withholds_verdicts();
         if is_unchanged {
             return Rc::clone(scene);
@@ -105,6 +107,13 @@ impl Layers {
             server.votes = Rc::default();
             server.voted_for = None;
         }
+        if !scene.tells_of_vote(original, self) {
+            server.voted_for = None;
+        }
+        if !scene.tells_of_saving(original, self) {
+            server.term_is_volatile = false;
+            server.vote_is_volatile = false;
+        }
         server.hides_tally = original.role == Role::Leader && !self.shows_tally(original, scene);
         // In an imported trace, the status line below a server is about votes. Blank it instead of removing it, because
         // the picture recognizes a trace's servers by their having a status.
@@ -142,21 +151,28 @@ impl Layers {
 }
 
 impl Scene {
-    /// Whether the author leaves the no-ops out of the ring, at this caption or else in the whole example.
-    pub fn hides_no_ops(&self) -> bool {
+    /// What the author leaves out of the ring, at this caption or else in the whole example.
+    fn ring_omissions(&self) -> Omissions {
         let look = self.example.as_ref().and_then(OpenExample::look);
         let own = look
             .filter(|look| look.picture == PictureKind::Ring)
             .and_then(|look| look.omissions);
-        own.unwrap_or(self.presentation().omissions).no_ops
+        own.unwrap_or(self.presentation().omissions)
     }
 
-    /// Whether the ring has no column for this index, because only hidden no-ops are ever there.
+    pub fn hides_no_ops(&self) -> bool {
+        self.ring_omissions().no_ops
+    }
+
+    /// Whether the ring has no column for this index, because only hidden no-ops or retries are there.
     pub fn hides_index(&self, index: u64) -> bool {
-        let mut reaching = self.activity.tails.iter().filter(|tail| tail.last_index >= index);
-        self.hides_no_ops()
-            && self.cast().is_none_or(|cast| !cast.mixed_indexes.contains(&index))
-            && reaching.all(|tail| tail.get(index).is_some_and(EntryView::is_no_op))
+        let all_are = |is_kind: fn(&EntryView) -> bool| {
+            let mut reaching = self.activity.tails.iter().filter(|tail| tail.last_index >= index);
+            reaching.all(|tail| tail.get(index).is_some_and(is_kind))
+        };
+        let is_mixed = || self.cast().is_some_and(|cast| cast.mixed_indexes.contains(&index));
+        let Omissions { no_ops, retries, .. } = self.ring_omissions();
+        (no_ops && !is_mixed() && all_are(EntryView::is_no_op)) || (retries && all_are(|entry| entry.is_copy))
     }
 }
 
@@ -176,15 +192,16 @@ impl EntryView {
     }
 }
 
-/// A message that carries or confirms a hidden no-op looks like a heartbeat or its reply.
+/// A message that carries or confirms a hidden entry looks like a heartbeat or its reply.
 fn visible_message(message: &MessageView, scene: &Scene) -> MessageView {
+    let is_filler = |entry: &EntryView| entry.is_no_op() || entry.is_copy;
     let mut message = message.clone();
     match &mut message.cargo {
-        Cargo::Entry(index, entry) if entry.is_no_op() && scene.hides_index(*index) => {
+        Cargo::Entry(index, entry) if is_filler(entry) && scene.hides_index(*index) => {
             message.kind = MessageKind::Heartbeat;
             message.cargo = Cargo::Nothing;
         }
-        Cargo::Confirms(index, entry) if entry.is_no_op() && scene.hides_index(*index) => message.cargo = Cargo::NoNews,
+        Cargo::Confirms(index, entry) if is_filler(entry) && scene.hides_index(*index) => message.cargo = Cargo::NoNews,
         Cargo::Entry(_, entry) | Cargo::Confirms(_, entry) if scene.hides_no_ops() => {
             *entry = entry.without_no_op_label();
         }

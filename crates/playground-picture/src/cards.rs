@@ -30,6 +30,8 @@ const TITLE_AND_TALLY_EMS: f64 = 11.0;
 const TITLE_SHARE_MAX: f64 = 0.6;
 /// A name gets a smaller font if it would take more than this share of its row.
 const NAME_SHARE: f64 = 0.75;
+/// The opacity of a tally that the line is not about.
+const RECEDED_OPACITY: f64 = 0.35;
 
 impl Picture {
     /// The words on a card that rarely change: a long name, the role, the vote and the author's note. A vote that is
@@ -66,26 +68,25 @@ impl Picture {
                 continue;
             };
             let counter = self.counter(scene, server, clock);
+            // An author who shows the countdowns wants them compared.
             let is_countdown = counter.is_none() && self.layers.has(Layer::Countdowns);
-            let mut own = Vec::new();
+            let recedes = !is_countdown && subject.card_recedes(server.id);
             if let Some((counter, row)) = counter.as_ref().zip(self.tally_row(server)) {
-                Pips::new(&counter.tally, row).draw(self.term_color(server.term).line, &mut own);
+                let mut pips = Vec::new();
+                Pips::new(&counter.tally, row).draw(self.term_color(server.term).line, &mut pips);
+                let opacity = if recedes { RECEDED_OPACITY } else { 1.0 };
+                marks.extend(pips.into_iter().map(|mark| mark.faded(opacity)));
             }
-            if card.note.height > 0.0
+            if !recedes
+                && card.note.height > 0.0
                 && server.note.is_none()
                 && let Some(note) = self.choose_note(scene, server, counter, clock)
+                && !note.wordings.is_empty()
             {
                 let glyph = self.note_glyph(&note, card.note.width);
                 let x = self.text_center_x(server, card.note, glyph.width());
-                own.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
+                marks.push(Mark::stamp(glyph, Point::new(x, card.note.center().y)));
             }
-            // An author who shows the countdowns wants them compared.
-            let opacity = if is_countdown {
-                1.0
-            } else {
-                subject.card_opacity(scene, server.id)
-            };
-            marks.extend(own.into_iter().map(|mark| mark.faded(opacity)));
         }
     }
 

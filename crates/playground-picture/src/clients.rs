@@ -74,20 +74,31 @@ impl Picture {
         let announced: Vec<ClientView> = announced.collect();
         for client in present.iter().chain(&announced) {
             if let Some(place) = self.ring.client(client.id) {
-                let mut own = Vec::new();
-                self.draw_client(client, scene.situation.write_missed_by(client.id), place, &mut own);
-                let opacity = subject.client_opacity(client);
-                marks.extend(own.into_iter().map(|mark| mark.faded(opacity)));
+                // A refusal is incidental in an example, unless the words name its server.
+                let client = ClientView {
+                    refused_by: (client.refused_by).filter(|&server| !scene.is_narrated() || scene.speaks_of(server)),
+                    ..client.clone()
+                };
+                let missed_write = scene.situation.write_missed_by(client.id);
+                self.draw_client(&client, missed_write, subject.client_recedes(&client), place, marks);
             }
         }
     }
 
     /// Draws a box with the client's name and, if there is room, its status. The box of one of the user's own clients
-    /// is dashed while it waits for an answer. Otherwise its outline is a tray's.
-    fn draw_client(&self, client: &ClientView, missed_write: Option<&str>, place: Rect, marks: &mut Vec<Mark>) {
+    /// is dashed while it waits for an answer. Otherwise its outline is a tray's. A client that `recedes` turns gray.
+    fn draw_client(
+        &self,
+        client: &ClientView,
+        missed_write: Option<&str>,
+        recedes: bool,
+        place: Rect,
+        marks: &mut Vec<Mark>,
+    ) {
+        let shade = |color| if recedes { MUTED } else { color };
         let is_waiting = client.call.is_some() && client.is_own;
         let pen = if is_waiting {
-            Pen::new(INK, OUTLINE_WIDTH).with(Dash::Dashed)
+            Pen::new(if recedes { EDGE } else { INK }, OUTLINE_WIDTH).with(Dash::Dashed)
         } else {
             Pen::new(EDGE, 1.0)
         };
@@ -95,20 +106,31 @@ impl Picture {
 
         let font = self.ring.metrics().note;
         let width_max = place.width - PADDING;
-        let name = self.client_name(client, missed_write, width_max + NAME_OVERHANG);
+        let name = self.client_name(client, missed_write, width_max + NAME_OVERHANG, shade(INK));
         let has_two_lines = place.height > TWO_LINES_EMS * font.size();
         if has_two_lines && let Some((wordings, color)) = self.status_wordings(client, width_max) {
-            let status = Glyph::plain_text(font.fitting(wordings, width_max), font, color);
+            let status = Glyph::plain_text(font.fitting(wordings, width_max), font, shade(color));
             let half_line = Point::new(0.0, font.size() * HALF_LINE_EMS);
             marks.push(Mark::stamp(name, place.center() - half_line));
             marks.push(Mark::stamp(status, place.center() + half_line));
         } else {
-            marks.push(Mark::stamp(name, place.center()));
+            let answer = self.answer_in_one_line(client, width_max);
+            let answer = answer.map(|(text, color)| Glyph::plain_text(text, font, shade(color)));
+            marks.push(Mark::stamp(answer.unwrap_or(name), place.center()));
         }
     }
 
+    /// The name and the answer, for a box that has only one line. `None` while the client waits, or if they don't fit.
+    fn answer_in_one_line(&self, client: &ClientView, width_max: f64) -> Option<(String, Shade)> {
+        let answer = client.shown_answer().filter(|_| client.call.is_none())?;
+        let wordings = self.answer_wordings(client, answer, width_max).into_iter();
+        let mut lines = wordings.map(|wording| format!("C{} {wording}", client.id));
+        let line = lines.find(|line| self.ring.metrics().note.width(line) <= width_max)?;
+        Some((line, answer_color(client, answer)))
+    }
+
     /// A box's first line. If nothing longer fits, it is just `C1`.
-    fn client_name(&self, client: &ClientView, missed_write: Option<&str>, width_max: f64) -> Glyph {
+    fn client_name(&self, client: &ClientView, missed_write: Option<&str>, width_max: f64, color: Shade) -> Glyph {
         // The second line is for the last answer, so a newer request is mentioned in the first.
         let status_shows_reply = client.shown_answer().is_some() || client.refused_by.is_some();
         let names = match (&client.call, missed_write) {
@@ -131,7 +153,7 @@ impl Picture {
             .map(|name| self.localize(name))
             .chain([format!("C{}", client.id)]);
         let font = self.ring.metrics().note.with_weight(true);
-        Glyph::plain_text(font.fitting(names, width_max), font, INK)
+        Glyph::plain_text(font.fitting(names, width_max), font, color)
     }
 
     /// The wordings and the color of a client's status line, which shows a refusal, or else the last answer, or else

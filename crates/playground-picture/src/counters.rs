@@ -48,7 +48,11 @@ impl Picture {
     /// A server's counter, or `None` if it counts nothing or its tally is hidden.
     pub(super) fn counter(&self, scene: &Scene, server: &ServerView, clock: Clock) -> Option<Counter> {
         if let Some(tally) = server.vote_tally() {
-            return Some(candidate_counter(scene, server, tally));
+            let mut counter = candidate_counter(scene, server, tally);
+            if is_saving_vote(server) && !scene.tells_of_saving(server, self.layers) {
+                counter.note = Note::BLANK;
+            }
+            return Some(counter);
         }
         if self.hides_tally(server) {
             return None;
@@ -155,24 +159,23 @@ impl Picture {
                 Note::new(success_color(scene, server), wordings)
             }
             Outlook::OldTerm => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
-            Outlook::Waiting => self.replication_note(&entry, copies),
+            Outlook::Waiting => self.replication_note(&entry, copies, scene.tells_of_saving(server, self.layers)),
         }
     }
 
     /// How far the replication of an uncommitted entry has come.
-    fn replication_note(&self, entry: &str, copies: &Copies) -> Note {
+    fn replication_note(&self, entry: &str, copies: &Copies, tells_of_saving: bool) -> Note {
         let groups = &copies.tally.groups[..];
         // A count of zero needs explaining, since the leader has the entry. Either its copy is not on disk yet, or
         // the leader is no longer a voter.
         if groups.iter().all(|group| group.count() == 0) {
             let mut marks = groups.iter().flat_map(|group| &group.marks);
             let is_leader_a_voter = marks.any(|mark| mark.from == copies.leader);
-            let wordings = if is_leader_a_voter {
-                [words::saving_entry(entry), words::saving()]
-            } else {
-                [words::own_copy_does_not_count(), words::no_longer_a_voter()]
+            return match (is_leader_a_voter, tells_of_saving) {
+                (true, true) => Note::new(INK, [words::saving_entry(entry), words::saving()]),
+                (true, false) => Note::BLANK,
+                (false, _) => Note::new(INK, [words::own_copy_does_not_count(), words::no_longer_a_voter()]),
             };
-            return Note::new(INK, wordings);
         }
         match groups {
             [old, new] => joint_note(old, new),

@@ -186,7 +186,9 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
             let is_sound = !server.violates_property && !effect.breaks_rule;
             role == Role::Leader && is_sound && is_latest && layers.has(Layer::Commits)
         }
-        EffectKind::Refused | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => role != Role::Crashed,
+        EffectKind::Refused | EffectKind::TimerReset | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => {
+            role != Role::Crashed
+        }
         EffectKind::ClockJumped { .. } | EffectKind::DiskErased | EffectKind::Overwritten { .. } => true,
         EffectKind::Received { .. } => entries_slide,
         // Hide a lost message's cross while another message is on the link, or it would seem to mark that one.

@@ -140,12 +140,14 @@ impl Flight<'_> {
 
     /// The boxes of the message and of its arrowhead at a point of a curve.
     pub(super) fn footprint(&self, curve: Curve, t: f64) -> [Rect; 2] {
-        let [tip, left, right] = self.arrowhead(curve, t);
-        // A square as wide as the arrowhead's base stands in for the triangle. Its center is a little nearer to the
-        // base than to the tip.
-        let size = left.distance(right);
-        let middle = tip.toward(left.toward(right, 0.5), 0.55);
-        [self.glyph.bounds(curve.at(t)), Rect::around(middle, size, size)]
+        let corners = self.arrowhead(curve, t);
+        let extent = |[a, b, c]: [f64; 3]| (a.min(b).min(c), a.max(b).max(c));
+        let (left, right) = extent(corners.map(|corner| corner.x));
+        let (top, bottom) = extent(corners.map(|corner| corner.y));
+        [
+            self.glyph.bounds(curve.at(t)),
+            Rect::new(left, top, right - left, bottom - top),
+        ]
     }
 
     /// The line from the sender to the message, and the arrow's shaft. Clients have no links that would show where a

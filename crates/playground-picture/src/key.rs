@@ -1,6 +1,5 @@
-//! The *key* is the small legend below the ring, which explains the marks that have no label. It is laid out for every
-//! symbol that the example uses, in the order of their appearance, and each is drawn once it has appeared. So nothing
-//! in it ever moves.
+//! The *key* is the small legend below the ring, which explains the marks that have no label. In an example, it
+//! lists the symbols of the current step, so it changes only when a step begins. Its room is enough for all steps.
 //!
 //! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. Items flow
 //! into centered rows, like words in a paragraph.
@@ -36,9 +35,10 @@ const SIGN_FONT: Font = Font::regular(10.0);
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Key {
-    pub(super) symbols: Vec<Symbol>,
-    /// The symbols that have not appeared yet. They keep their places, but are not drawn.
-    upcoming: Vec<Symbol>,
+    /// The symbols that it has room for.
+    symbols: Vec<Symbol>,
+    /// The symbols of other steps, which are not listed.
+    absent: Vec<Symbol>,
     /// The term whose color the sample entries have.
     term: u64,
     /// Whether the picture shows the replies to heartbeats.
@@ -51,10 +51,14 @@ impl Key {
     pub(super) fn new(scene: &Scene, layers: Layers, lang: Lang) -> Key {
         let is_shown = |&symbol: &Symbol| layers.has(Layer::Key) && can_appear(symbol, scene, layers);
         let symbols = scene.cast().map_or(&Symbol::USUAL[..], |cast| &cast.symbols);
-        let seen = scene.example.as_ref().map_or(symbols.len(), |open| open.symbols_seen);
+        let present = scene.symbols_of_step().unwrap_or(symbols);
         Key {
             symbols: symbols.iter().copied().filter(is_shown).collect(),
-            upcoming: symbols.iter().copied().skip(seen).collect(),
+            absent: symbols
+                .iter()
+                .copied()
+                .filter(|symbol| !present.contains(symbol))
+                .collect(),
             term: sample_term(scene, layers),
             has_routine_replies: layers.has(Layer::Replies) && scene.trace.is_none(),
             lang,
@@ -65,8 +69,6 @@ impl Key {
     pub(super) fn reduced_to(&self, present: &[Symbol]) -> Key {
         let mut key = self.clone();
         key.symbols.retain(|symbol| present.contains(symbol));
-        key.symbols.sort_unstable();
-        key.upcoming.clear();
         key
     }
 
@@ -88,7 +90,9 @@ impl Key {
 
     /// Draws the key in centered rows. If they don't all fit, the least needed are left out.
     pub(super) fn marks(&self, area: Rect, font: Font) -> Vec<Mark> {
-        let rows = self.balanced_rows(area, font);
+        let mut listed = self.clone();
+        listed.symbols.retain(|symbol| !self.absent.contains(symbol));
+        let rows = listed.balanced_rows(area, font);
         let height = area.height / rows.len() as f64;
         let mut marks = Vec::new();
         for (nth, row) in rows.into_iter().enumerate() {
@@ -97,9 +101,7 @@ impl Key {
                 area.top + (nth as f64 + 0.5) * height,
             );
             for item in row {
-                if !self.upcoming.contains(&item.symbol) {
-                    item.draw(left, &mut marks);
-                }
+                item.draw(left, &mut marks);
                 left.x += item.width() + BETWEEN_ITEMS;
             }
         }
@@ -252,7 +254,7 @@ impl Picture {
         ];
         let key = Key {
             symbols: symbols.into_iter().flatten().collect(),
-            upcoming: Vec::new(),
+            absent: Vec::new(),
             term: sample_term(scenes[0], self.layers),
             has_routine_replies: false,
             lang: self.locale.lang,
@@ -321,7 +323,7 @@ impl Picture {
         &self.key.marks
     }
 
-    /// Lays out the key as if every symbol had appeared. Returns its symbols and the number of meanings that fit.
+    /// Lays out the key with the symbols of all steps. Returns its symbols and the number of meanings that fit.
     pub fn measure_whole_key(&self) -> (Vec<Symbol>, usize) {
         let Picture { ring, key, .. } = self;
         let mut whole = if ring.has_words() {
@@ -329,7 +331,7 @@ impl Picture {
         } else {
             key.source.clone()
         };
-        whole.upcoming.clear();
+        whole.absent.clear();
         let marks = whole.marks(key_area(ring), key_font(ring));
         let is_meaning =
             |mark: &&Mark| matches!(mark, Mark::Stamp { glyph, .. } if matches!(glyph, Glyph::Text { .. }));

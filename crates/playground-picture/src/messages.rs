@@ -131,10 +131,14 @@ impl Picture {
         if has_heavy_workload(scene) || (is_small && is_dense(self.ring.seats.len())) {
             return true;
         }
-        let is_in_focus = || scene.focus().is_some_and(|focus| focus.includes(message));
+        // Faint words could not be read.
+        if scene.recedes(message) {
+            return true;
+        }
+        let is_in_focus = scene.focus().is_some();
         // Refusals converge on their receiver, where there is room to give each reason only once.
         let is_like = |other: &&MessageView| other.to == message.to && other.cargo == message.cargo;
-        let is_shown = |other: &&MessageView| scene.focus().is_none_or(|focus| focus.includes(other));
+        let is_shown = |other: &&MessageView| !scene.recedes(other);
         let is_first = || {
             scene
                 .in_flight()
@@ -144,8 +148,8 @@ impl Picture {
         };
         match message.kind {
             M::Entries(_) | M::Request | M::Snapshot | M::TimeoutNow => false,
-            M::Answer if is_in_focus() => false,
-            kind if kind.is_refusal() && (is_in_focus() || !scene.playing) && is_first() => false,
+            M::Answer if is_in_focus => false,
+            kind if kind.is_refusal() && (is_in_focus || !scene.playing) && is_first() => false,
             // These words can be spared, because the client displays the answer once it arrives.
             M::Answer | M::RequestRejected => is_small,
             _ => !self.ring.has_words(),
@@ -197,9 +201,8 @@ impl Picture {
         clock: Clock,
         marks: &mut Vec<Mark>,
     ) {
-        let (shown, receded): (Vec<&Flight>, Vec<&Flight>) = flights
-            .iter()
-            .partition(|flight| scene.focus().is_none_or(|focus| focus.includes(flight.message)));
+        let (shown, receded): (Vec<&Flight>, Vec<&Flight>) =
+            flights.iter().partition(|flight| !scene.recedes(flight.message));
         let receded_marks = receded.iter().flat_map(|flight| flight.marks(clock.now_us));
         marks.extend(receded_marks.map(|mark| mark.faded(RECEDED_OPACITY)));
 

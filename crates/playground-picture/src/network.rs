@@ -1,4 +1,4 @@
-//! What lies behind the servers: zones, links, and the walls and barriers that cut them.
+//! What lies behind the servers: bands, links, and the walls and barriers that cut them.
 //!
 //! A cut is drawn in one of two ways. [`Barriers`] chooses between them, and holds both kinds:
 //!
@@ -7,12 +7,12 @@
 //!   the link, and an arrow if only one direction is cut.
 
 use playground_model::zones::ZoneView;
-use playground_model::{Layer, LinkView};
+use playground_model::{Layer, LinkView, Role, ServerView};
 
 use super::Picture;
 use super::shape::{self, Dash, Label, Pen, Shape};
 use crate::layout::{Barrier, Barriers, Curve, Point, Rect, is_dense};
-use crate::palette::{BAD, INK, MUTED, STAGE, WIRE};
+use crate::palette::{BAD, INK, MUTED, STAGE, Shade, WIRE};
 
 // These sizes are in multiples of a server's radius.
 const WALL_THICKNESS: f64 = 0.2;
@@ -110,8 +110,41 @@ impl Picture {
         walls.chain(bars).collect()
     }
 
-    /// The band behind a zone's servers. It goes through the middle of the ring to reach those that sit apart.
-    pub fn zone_band(&self, zone: &ZoneView) -> Shape {
+    /// The bands behind the zones, and behind the majorities of two leaders in one term.
+    pub fn bands(&self, zones: &[ZoneView], servers: &[ServerView]) -> Vec<Shape> {
+        let voters = |leader: &ServerView| -> Vec<u64> {
+            let has_voted =
+                |voter: &&ServerView| voter.term == leader.term && self.layers.shown_vote(voter) == Some(leader.id);
+            servers.iter().filter(has_voted).map(|voter| voter.id).collect()
+        };
+        // A server that has voted twice shows only its second vote, which can leave a leader without any.
+        let leaders = || {
+            servers
+                .iter()
+                .filter(|server| server.role == Role::Leader && !voters(server).is_empty())
+        };
+        let has_rival = |leader: &&ServerView| leaders().filter(|other| other.term == leader.term).count() > 1;
+        let majority_band = |leader: &ServerView| {
+            let spoke = |voter| shape::polyline([leader.id, voter].map(|server| self.ring.center(server)));
+            self.band(
+                voters(leader).into_iter().map(spoke).collect(),
+                self.term_color(leader.term).line,
+            )
+        };
+        let majorities = leaders().filter(has_rival).map(majority_band);
+        zones
+            .iter()
+            .map(|zone| self.zone_band(zone))
+            .chain(majorities)
+            .collect()
+    }
+
+    fn band(&self, path: String, color: Shade) -> Shape {
+        Shape::stroked(path, Pen::new(color, 2.0 * self.ring.reach + 4.0)).faded(0.13)
+    }
+
+    /// A zone's band goes through the middle of the ring to reach the servers that sit apart.
+    fn zone_band(&self, zone: &ZoneView) -> Shape {
         let groups = neighbor_groups(zone, self.ring.seats.len() as u64);
         let center = |&server: &u64| self.ring.center(server);
         let mut band = String::new();
@@ -122,9 +155,7 @@ impl Picture {
                 band += &shape::polyline([center(&group[0]), self.ring.hub()]);
             }
         }
-        let color = if zone.is_down { BAD } else { MUTED };
-        let thickness = 2.0 * self.ring.reach + 4.0;
-        Shape::stroked(band, Pen::new(color, thickness)).faded(0.13)
+        self.band(band, if zone.is_down { BAD } else { MUTED })
     }
 
     /// The name of the zone with index `nth`. It is repeated beside each group that sits apart from the first.

@@ -86,9 +86,6 @@ impl Picture {
         {
             return Some(Note::new(MUTED, [status.clone()]));
         }
-        if is_uncounted_learner(scene, server) {
-            return Some(Note::new(MUTED, [words::not_a_voter()]));
-        }
         let countdown = self.shown_countdown(scene, server, clock);
         let countdown = countdown.map(|text| Note::new(MUTED, [text]));
         countdown
@@ -121,6 +118,7 @@ impl Picture {
             }
             EffectKind::TimedOut => timeout_note(server, counter)?,
             EffectKind::Elected if counter.is_none() || self.is_trace => Note::new(INK, [words::elected()]),
+            EffectKind::TimerReset => Note::new(BAD, [words::timer_reset()]),
             EffectKind::Refused => Note::new(BAD, [words::refused()]),
             &EffectKind::ClockJumped { by_us } if by_us < 0 => {
                 Note::new(INK, [words::clock_back(by_us.unsigned_abs())])
@@ -190,13 +188,4 @@ fn trouble_note(server: &ServerView) -> Option<Note> {
             Some(Note::new(INK, [both, first.clone()]))
         }
     }
-}
-
-/// Whether a server is a learner that does not count toward majorities. Learners count only if the user has
-/// switched off the rule that excludes them.
-fn is_uncounted_learner(scene: &Scene, server: &ServerView) -> bool {
-    let mut groups = scene.activity.electorate.groups.iter();
-    server.membership == Membership::Learner
-        && server.role == Role::Follower
-        && !groups.any(|(voters, _)| voters.contains(&server.id))
 }

@@ -89,7 +89,7 @@ impl Picture {
 
         let name = self.name_inside(server);
         let subtitle = self.term_or_value(server);
-        let has_crown = server.role == Role::Leader && self.ring.detail > Detail::Mini && server.value.is_none();
+        let has_crown = server.role == Role::Leader && self.ring.detail > Detail::Mini;
         let cross = (server.role == Role::Crashed).then_some(radius * CROSS_SIZE);
 
         // Center the rows vertically as one block.

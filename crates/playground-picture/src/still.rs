@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use playground_model::{Focus, Highlight, Layer, Layers, PartSet, Role, Scene, ServerView, Subtitle};
+use playground_model::{Focus, Highlight, Layer, Layers, PartSet, Role, Scene, ServerView, Staging, Subtitle};
 use playground_text::{Locale, Text, ring as words};
 
 use super::shape::Shape;
@@ -75,6 +75,10 @@ impl Still {
         let paused = Rc::new(Scene {
             playing: false,
             subtitle: scene.subtitle.as_ref().map(on_paper),
+            staging: Staging {
+                past_focus: None,
+                ..scene.staging.clone()
+            },
             ..(**scene).clone()
         });
         let (content, frame, scale) = self.content(&paused, &[], now_us);
@@ -252,7 +256,7 @@ impl Picture {
             &[]
         };
 
-        let mut shapes: Vec<Shape> = scene.zones.iter().map(|zone| self.zone_band(zone)).collect();
+        let mut shapes = self.bands(&scene.zones, &scene.servers);
         shapes.extend(self.highlights(&self.pointed_at(scene)));
         shapes.extend(self.empty_seats());
         shapes.extend(links.iter().map(|link| self.link(link)).chain(self.barriers(links)));

@@ -1,5 +1,8 @@
 //! Decides what recedes under a line: the tallies, notes and clients that the line is not about. Entries never do,
-//! because a pale entry means one that is not committed.
+//! because a pale entry means one that is not committed. They stay so at the next caption, unless that is about
+//! them.
+//!
+//! Words are never faded, so that they are either readable or gone.
 
 use playground_model::example::Stop;
 use playground_model::{Actor, ClientView, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
@@ -7,16 +10,14 @@ use playground_text::controls;
 
 use super::Picture;
 
-const RECEDED_OPACITY: f64 = 0.35;
-
 pub(super) struct Subject<'a> {
+    scene: &'a Scene,
     /// `None` if nothing recedes.
     focus: Option<&'a Focus>,
     pointed: Highlight,
-    /// The current line; empty if there is none.
-    line: String,
+    /// The latest line or the caption; empty if there is neither.
+    words: String,
     names_no_ops: bool,
-    selection: Selection,
 }
 
 impl Picture {
@@ -32,15 +33,15 @@ impl Picture {
     }
 
     pub(super) fn subject<'a>(&self, scene: &'a Scene) -> Subject<'a> {
-        let current = scene.subtitle.as_ref().filter(|subtitle| !subtitle.is_past);
-        let line = current
-            .map(|subtitle| self.localize(&subtitle.text))
-            .unwrap_or_default();
+        let line = scene.subtitle.as_ref().map(|subtitle| self.localize(&subtitle.text));
+        let names_no_ops =
+            |line: &String| !scene.has_past_subtitle() && line.contains(&self.localize(&controls::no_op()));
+        let caption = || scene.caption_on_screen().map(|stop| stop.text.to_string());
         Subject {
-            names_no_ops: !line.is_empty() && line.contains(&self.localize(&controls::no_op())),
-            selection: scene.selection,
-            line,
-            focus: scene.focus().filter(|focus| focus.context.is_some()),
+            scene,
+            names_no_ops: line.as_ref().is_some_and(names_no_ops),
+            words: line.or_else(caption).unwrap_or_default(),
+            focus: scene.latest_focus().filter(|focus| focus.context.is_some()),
             pointed: self.pointed_at(scene),
         }
     }
@@ -49,13 +50,13 @@ impl Picture {
 impl Subject<'_> {
     /// Whether a no-op keeps its label under [`Layer::QuietNoOps`](playground_model::Layer::QuietNoOps).
     pub(super) fn labels_no_op(&self, server: u64, index: u64) -> bool {
-        let is_selected = matches!(self.selection, Selection::Entry { index: selected, .. } if selected == index);
+        let is_selected = matches!(self.scene.selection, Selection::Entry { index: selected, .. } if selected == index);
         self.names_no_ops || is_selected || self.pointed.covers(server, index)
     }
 
-    /// The opacity of a client. One stays if the line names its request, or speaks of clients without naming any.
-    pub(super) fn client_opacity(&self, client: &ClientView) -> f64 {
-        let Some(focus) = self.focus else { return 1.0 };
+    /// A client stays if the words name its request, or speak of clients without naming any.
+    pub(super) fn client_recedes(&self, client: &ClientView) -> bool {
+        let Some(focus) = self.focus else { return false };
         let is_context = focus
             .context
             .as_ref()
@@ -63,38 +64,34 @@ impl Subject<'_> {
         let names_request = client
             .call
             .as_ref()
-            .is_some_and(|call| prose::names(&self.line, &call.label));
+            .is_some_and(|call| prose::names(&self.words, &call.label));
         let names_none = !focus
             .targets
             .targets()
             .any(|target| matches!(target, Target::Client(_)));
         let speaks_of_clients = ["client", "客户端"]
             .iter()
-            .any(|word| self.line.to_lowercase().contains(word));
-        if focus.names(Actor::Client(client.id)) || is_context || names_request || (names_none && speaks_of_clients) {
-            1.0
-        } else {
-            RECEDED_OPACITY
-        }
+            .any(|word| self.words.to_lowercase().contains(word));
+        let is_named = focus.names(Actor::Client(client.id))
+            || self.pointed.has(Target::Client(client.id))
+            || prose::names(&self.words, &format!("C{}", client.id));
+        !(is_named || is_context || names_request || (names_none && speaks_of_clients))
     }
 
-    /// The opacity of a server's tally and note. One that counts a write which the line names stays too.
-    pub(super) fn card_opacity(&self, scene: &Scene, server: u64) -> f64 {
-        let mut copies = scene.activity.copies.iter().chain(&scene.activity.commits);
+    /// Whether a server's tally and note recede. One that counts a write which the words name stays.
+    pub(super) fn card_recedes(&self, server: u64) -> bool {
+        let activity = &self.scene.activity;
+        let mut copies = activity.copies.iter().chain(&activity.commits);
         let counts_subject =
             copies.any(|copies| copies.leader == server && copies.entry.iter().any(|entry| self.names(entry)));
-        if self.is_about(server) || counts_subject {
-            1.0
-        } else {
-            RECEDED_OPACITY
-        }
+        !self.is_about(server) && !counts_subject
     }
 
     fn names(&self, entry: &EntryView) -> bool {
         if entry.is_no_op() {
             self.names_no_ops
         } else {
-            !entry.label.is_empty() && prose::names(&self.line, &entry.label)
+            !entry.label.is_empty() && prose::names(&self.words, &entry.label)
         }
     }
 
@@ -111,7 +108,10 @@ impl Subject<'_> {
                 .context
                 .as_ref()
                 .is_some_and(|context| context.has(Target::Server(server)));
-            names_no_server || is_context || focus.targets.targets().chain(self.pointed.targets()).any(is_own)
+            names_no_server
+                || is_context
+                || self.scene.is_about(server)
+                || focus.targets.targets().chain(self.pointed.targets()).any(is_own)
         })
     }
 }

@@ -27,7 +27,7 @@ crate::texts! {
     new_members = "change config", "变更配置";
     the_joint_entry = "old+new", "联合配置";
     the_change = "change", "变更";
-    not_a_voter = "not a voter", "没有投票权";
+    timer_reset = "timer reset", "重新计时";
     not_added_yet = "not added yet", "尚未加入";
     voters(voters, needed) = "{voters} {voters|voter|voters} · a majority is {needed}", "{voters} 个投票成员 · 多数派为 {needed} 个";
     /// With the rule for majorities switched off.

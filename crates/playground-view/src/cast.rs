@@ -37,12 +37,12 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
     };
 
     let mut timeline = Timeline::replay(play.recording.clone());
-    let mut at_stops = BTreeSet::new();
-    let mut first_steps = BTreeMap::new();
     let mut indexes = Indexes::default();
     let mut from_step = start.step;
     for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
-        let unseen_from = sample_symbols_before(&mut timeline, from_step, stop, &mut first_steps, &mut indexes);
+        let mut of_step = sample_symbols_before(&mut timeline, from_step, stop, &mut indexes);
+        // A disk write takes so little time that nobody would see it between stops.
+        of_step.remove(&Symbol::NotDurable);
 
         timeline.seek(stop.moment());
         indexes.add(timeline.world());
@@ -54,10 +54,8 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
         add_symbols(&timeline, &messages, &mut symbols);
         cast.is_busy |= is_busy(&messages, cast.servers);
         cast.symbols_by_stop.push(symbols.iter().copied().collect());
-        for &symbol in &symbols {
-            first_steps.entry(symbol).or_insert(unseen_from);
-        }
-        at_stops.extend(symbols);
+        of_step.extend(symbols);
+        cast.symbols_by_step.push(of_step.into_iter().collect());
         from_step = stop.step;
     }
 
@@ -68,22 +66,17 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
         cast.client_servers = client_servers(&timeline, start);
     }
 
+    let mut symbols: BTreeSet<Symbol> = cast.symbols_by_step.iter().flatten().copied().collect();
     if is_open_ended(stops) {
         // Anything may happen, so assume values and the usual symbols. From the replay, keep only the symbols for
         // links with their own settings.
         cast.has_values = true;
-        at_stops.retain(|symbol| matches!(symbol, Symbol::SlowLink | Symbol::AlteredLink));
-        cast.symbols = Symbol::USUAL.into_iter().chain(at_stops).collect();
+        symbols.retain(|symbol| matches!(symbol, Symbol::SlowLink | Symbol::AlteredLink));
+        symbols.extend(Symbol::USUAL);
         cast.symbols_by_stop.clear();
-        return cast;
+        cast.symbols_by_step.clear();
     }
-
-    // A disk write takes so little time that nobody would see it between stops.
-    first_steps.retain(|symbol, _| *symbol != Symbol::NotDurable || at_stops.contains(symbol));
-    first_steps.insert(Symbol::Timer, 0);
-    let mut order: Vec<(u64, Symbol)> = first_steps.into_iter().map(|(symbol, step)| (step, symbol)).collect();
-    order.sort_unstable();
-    (cast.symbol_steps, cast.symbols) = order.into_iter().unzip();
+    cast.symbols = symbols.into_iter().collect();
     cast
 }
 
@@ -151,28 +144,24 @@ fn is_open_ended(stops: &[Stop]) -> bool {
         .any(|stop| stop.is_end || !stop.goals().is_empty() || stop.step > STEPS_MAX)
 }
 
-/// Looks for new symbols at up to [`SAMPLES`] evenly spaced steps before a stop, and returns the step after the last. A
-/// symbol may have appeared at any step since the previous sample.
+/// The symbols at up to [`SAMPLES`] evenly spaced steps before a stop, and at those that the script has waited for.
 fn sample_symbols_before(
     timeline: &mut Timeline,
     from_step: u64,
     stop: &Stop,
-    first_steps: &mut BTreeMap<Symbol, u64>,
     indexes: &mut Indexes,
-) -> u64 {
+) -> BTreeSet<Symbol> {
     let stride = 1 + (stop.step.saturating_sub(from_step) / SAMPLES) as usize;
-    let mut unseen_from = from_step;
-    for step in (from_step..stop.step).step_by(stride) {
+    let mut steps: BTreeSet<u64> = (from_step..stop.step).step_by(stride).collect();
+    let awaited = stop.outline.awaited_steps.iter();
+    steps.extend(awaited.filter(|step| (from_step..stop.step).contains(step)));
+    let mut symbols = BTreeSet::new();
+    for step in steps {
         timeline.seek(Moment { step, ..stop.moment() });
         indexes.add(timeline.world());
-        let mut symbols = BTreeSet::new();
         add_symbols(timeline, &messages_between_servers(timeline), &mut symbols);
-        for symbol in symbols {
-            first_steps.entry(symbol).or_insert(unseen_from);
-        }
-        unseen_from = step + 1;
     }
-    unseen_from
+    symbols
 }
 
 fn messages_between_servers(timeline: &Timeline) -> Vec<MessageView> {

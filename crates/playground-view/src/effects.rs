@@ -95,7 +95,13 @@ fn breaks_rule(timeline: &Timeline, event: &Event, server: NodeId, kind: &Effect
 /// How an event on `server` is shown, or `None` if it has no effect.
 fn effect_kind(timeline: &Timeline, event: &Event, server: NodeId, known: &[Effect]) -> Option<EffectKind> {
     let kind = match event.kind {
-        EventKind::Refused { .. } | EventKind::ReadRefused { .. } => EffectKind::Refused,
+        EventKind::Refused { .. } => match timeline.event(event.cause?)?.kind {
+            EventKind::Commanded(_) => EffectKind::Refused,
+            _ => return None,
+        },
+        EventKind::Because(Reason::VoteDenied { .. }) if event.missing_rule == Some(Rule::KeepTimerOnDeniedVote) => {
+            EffectKind::TimerReset
+        }
         EventKind::Commanded(Command::SetClock { by_us, .. }) => EffectKind::ClockJumped { by_us },
         EventKind::Commanded(Command::EraseDisk { .. }) => EffectKind::DiskErased,
         EventKind::Because(Reason::SnapshotInstalled { .. }) => EffectKind::InstalledSnapshot,
@@ -162,25 +168,46 @@ fn known_overwrite(known: &[Effect], event: &Event, server: NodeId) -> Option<Ef
 
 /// A server's log just before `event`, found by replaying the history.
 pub(crate) fn log_before(timeline: &Timeline, event: &Event, server: NodeId) -> Option<Log<kv::Command>> {
+    logs_around(timeline, event, server).0
+}
+
+/// A server's log before and after the step of `event`.
+fn logs_around(
+    timeline: &Timeline,
+    event: &Event,
+    server: NodeId,
+) -> (Option<Log<kv::Command>>, Option<Log<kv::Command>>) {
     let mut cursor = timeline.cursor_before(event.at);
     // The server may have joined since then.
     let mut before = cursor.world().server(server).map(|found| found.log().clone());
+    let mut after = None;
     timeline.advance_cursor(&mut cursor, event.at, |world, passed| {
-        if passed.step < event.step
+        if passed.step <= event.step
             && passed.server == Some(server)
             && let Some(found) = world.server(server)
         {
-            before = Some(found.log().clone());
+            let log = if passed.step < event.step {
+                &mut before
+            } else {
+                &mut after
+            };
+            *log = Some(found.log().clone());
         }
     });
-    before
+    (before, after)
 }
 
 /// Finds the `count` entries that `event` deleted from a server's log. They are gone from the current world.
 fn find_overwritten_entries(timeline: &Timeline, event: &Event, server: NodeId, count: u64) -> Option<EffectKind> {
-    let before = log_before(timeline, event, server)?;
-    // The deleted entries were the last `count` of the old log. Only the last few of them are shown.
+    let (Some(before), Some(after)) = logs_around(timeline, event, server) else {
+        return None;
+    };
+    // The deleted entries were the last `count` of the old log. Without a rule, some of them come back at once.
     let last = before.last_index().0;
+    let deleted = before.iter_from(raft_core::Index((last + 1).saturating_sub(count)));
+    let restored = deleted.take_while(|&(index, entry)| after.get(index) == Some(entry));
+    let count = Some(count - restored.count() as u64).filter(|&count| count > 0)?;
+    // Only the last few are shown.
     let shown = before.iter_from(raft_core::Index((last + 1).saturating_sub(count.min(TAIL_ENTRIES))));
     let old = shown.map(|(index, entry)| entry_view(timeline.world(), index, entry, EntryState::Uncommitted));
     Some(EffectKind::Overwritten {

@@ -81,7 +81,7 @@ pub(crate) fn view(props: &Props) -> Html {
         let ring = Rc::clone(&picture.ring);
         ui.on_some(move |event| gesture_of(&event, &ring).map(Intent::Draw))
     };
-    let bands: Vec<_> = props.zones.iter().map(|zone| picture.zone_band(zone)).collect();
+    let bands = picture.bands(&props.zones, servers);
     html! {
         <svg
             class="ring"

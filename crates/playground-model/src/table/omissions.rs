@@ -25,7 +25,7 @@ pub struct Omissions {
     pub(super) match_index: bool,
     pub(super) next_index: bool,
     pub no_ops: bool,
-    /// A client's further attempts at a request, and the refusals that lead to them.
+    /// A client's further attempts at a request, and the refusals that lead to them. The ring leaves out their entries.
     pub retries: bool,
 }
 
@@ -62,7 +62,7 @@ impl Omissions {
     pub fn affect(self, picture: PictureKind) -> bool {
         self.no_ops
             || match picture {
-                PictureKind::Ring => false,
+                PictureKind::Ring => self.retries,
                 PictureKind::Logs => self.rows != 0 || self.match_index || self.next_index,
                 PictureKind::Sequence => self.rows != 0 || self.links != 0 || self.retries,
             }

@@ -363,20 +363,20 @@ impl Clip {
     fn ring_at(&mut self, position: Position) -> Rc<Scene> {
         self.player.go_to_position(position);
         let scene = self.player.ring_scene();
-        self.with_example(scene, None)
+        self.with_example(scene, None, position)
     }
 
     /// Moves the cursor to `position` and returns the scene with the example attached, opened at `stop`.
     fn scene_at_stop(&mut self, position: Position, stop: Option<usize>) -> Rc<Scene> {
         self.player.go_to_position(position);
         let scene = self.player.scene();
-        self.with_example(scene, stop)
+        self.with_example(scene, stop, position)
     }
 
     /// The copy of the history has no example, but the picture needs the example's seats, legend, highlights and notes.
-    fn with_example(&self, mut scene: Rc<Scene>, stop: Option<usize>) -> Rc<Scene> {
+    fn with_example(&self, mut scene: Rc<Scene>, stop: Option<usize>, position: Position) -> Rc<Scene> {
         if let Some(example) = &self.example {
-            Rc::make_mut(&mut scene).example = Some(OpenExample::pictured(Rc::clone(example), stop));
+            Rc::make_mut(&mut scene).example = Some(OpenExample::pictured(Rc::clone(example), stop, position.us));
         }
         scene
     }

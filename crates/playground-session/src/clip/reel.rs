@@ -237,7 +237,10 @@ fn assemble_frames(shots: &[Shot], films: &[Film], look: &Look, glance_us: u64, 
             shot: nth,
             is_shot: true,
             subtitle: None,
-            staging: Staging::default(),
+            staging: Staging {
+                past_focus: frames.last().and_then(|last: &Frame| last.staging.past_focus.clone()),
+                ..Staging::default()
+            },
             delay_ms: hold_ms(shot, look, &moving),
         });
         frames.extend(moving);

@@ -9,7 +9,7 @@ mod passage;
 use std::ops::Range;
 use std::rc::Rc;
 
-use playground_model::{Staging, Subtitle};
+use playground_model::{PastFocus, Staging, Subtitle};
 use playground_text::Text;
 use playground_view::explain::happening::Weight;
 use raft_sim::Moment;
@@ -198,6 +198,7 @@ impl Film {
         let mut staging = Staging {
             comparison: self.comparisons.iter().find_map(|timed| timed.at(real_us)),
             rests_us: Rc::clone(&self.rests_us),
+            past_focus: self.past_focus(real_us),
             ..Staging::default()
         };
         for TimedGesture { gesture, shown, moves } in &self.gestures {
@@ -206,6 +207,15 @@ impl Film {
             }
         }
         staging
+    }
+
+    /// The focus of a passage's latest line, once that is over.
+    pub(crate) fn past_focus(&self, real_us: u64) -> Option<PastFocus> {
+        let Line { beat, until_us, .. } = &self.lines[self.line_index(real_us)?];
+        (real_us >= *until_us).then_some(PastFocus {
+            focus: beat.focus.clone()?,
+            until_us: beat.until.at.0,
+        })
     }
 
     pub(crate) fn texts(&self) -> impl Iterator<Item = &Text> {

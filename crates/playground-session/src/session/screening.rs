@@ -224,7 +224,11 @@ impl Screening {
     pub(super) fn staging(&self) -> Staging {
         match self.arrival {
             Arrival::Watched => self.film.staging(self.played_us),
-            Arrival::Sought | Arrival::End => Staging::default(),
+            Arrival::Sought => Staging::default(),
+            Arrival::End => Staging {
+                past_focus: self.film.past_focus(self.played_us),
+                ..Staging::default()
+            },
         }
     }
 }

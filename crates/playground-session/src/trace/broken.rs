@@ -7,7 +7,7 @@ use playground_model::trace::{TraceCause, TraceViolation};
 use playground_text::{Text, trace as words};
 use raft_trace_check::describe::{grouped, guarantee, headline, short};
 use raft_trace_check::internal::TestFailure;
-use raft_trace_check::{Guarantee, History, Violation, diagnose};
+use raft_trace_check::{Fact, Guarantee, History, Violation, diagnose};
 
 use super::event_id;
 
@@ -58,4 +58,18 @@ pub(super) fn failed_test(failure: TestFailure<'_>) -> TraceViolation {
         usually: None,
         rule: None,
     }
+}
+
+/// The log index that a violation is about, if it has happened in the last of the first `position` events.
+pub(super) fn violated_index(violations: &[Violation], position: usize) -> Option<u64> {
+    let current = violations
+        .iter()
+        .filter(|violation| violation.event as usize + 1 == position);
+    current
+        .filter_map(|violation| violation.contradiction.last())
+        .find_map(|step| match step.fact {
+            Fact::Has { index, .. } | Fact::Lacks { index } | Fact::Committed { index, .. } => Some(index),
+            Fact::Removed { first, .. } => Some(first),
+            _ => None,
+        })
 }

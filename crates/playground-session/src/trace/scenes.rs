@@ -15,7 +15,7 @@ use playground_view::shared::{shared, shared_rc};
 use raft_trace_check::describe;
 
 use super::overview::Note;
-use super::{PreparedRun, Viewer, activity, event_id, messages, ring, sequence};
+use super::{PreparedRun, Viewer, activity, broken, event_id, messages, ring, sequence};
 
 /// The maximum number of leaders that a scene lists.
 const LEADERS_MAX: usize = 2;
@@ -128,6 +128,7 @@ impl Viewer {
             all_hold: describe::all_hold(&self.skipped),
             checked: words::checked(run.properties.iter().map(|property| property.name.clone()).collect()),
             broken: run.broken.clone(),
+            violated_index: broken::violated_index(&run.violations, self.state.position()),
         };
         match &self.last_scene.trace {
             Some(last) if last.open() == Some(&trace) => last.clone(),

@@ -9,6 +9,7 @@ mod lines;
 mod names;
 mod passages;
 mod piles;
+mod quiet;
 mod random_faults;
 mod reader;
 mod subjects;

@@ -1,11 +1,9 @@
-//! What a line names is in the picture, and the other tallies, notes and clients recede.
+//! What a line names is in the picture.
 
 use std::rc::Rc;
 
-use playground_session::model::{Highlight, Layer, Layers, Membership, Scene, Selection, Share, Target};
-use playground_session::palette::Theme;
-use playground_session::picture::svg::Colors;
-use playground_session::picture::{Arrangement, Clock, Mark, Picture, Shape, Still};
+use playground_session::model::{Layer, Layers, Membership, Scene, Selection, Share, Target};
+use playground_session::picture::{Clock, Mark, Picture, Shape};
 use playground_session::session::{Action, Session};
 use playground_session::view::library;
 use playground_text::Lang;
@@ -15,10 +13,10 @@ use super::viewer::Viewing;
 use super::{at_stop, quiet_cluster, watch_after};
 use crate::authoring::played;
 
-const LAPTOP: (f64, f64) = (838.0, 453.0);
+pub(super) const LAPTOP: (f64, f64) = (838.0, 453.0);
 
 /// The texts on the canvas, each with its opacity.
-fn texts(scene: &Rc<Scene>, layers: Layers, now_us: u64) -> Vec<(String, f64)> {
+pub(super) fn texts(scene: &Rc<Scene>, layers: Layers, now_us: u64) -> Vec<(String, f64)> {
     let scene = layers.ring_of(scene);
     let mut texts = Vec::new();
     for mark in Picture::new(&scene, LAPTOP, layers, Lang::En).marks(&scene, Clock::at(now_us)) {
@@ -43,7 +41,7 @@ fn opacities(texts: &[(String, f64)], wanted: &str) -> Vec<f64> {
 }
 
 /// The last scene in which a line has the reader's attention.
-fn at_rest(viewing: &Viewing, line: usize) -> &Rc<Scene> {
+pub(super) fn at_rest(viewing: &Viewing, line: usize) -> &Rc<Scene> {
     viewing.lines[line]
         .scenes
         .iter()
@@ -56,36 +54,6 @@ fn shows(viewing: &Viewing, line: usize, wanted: &str) -> bool {
     let scene = at_rest(viewing, line);
     let now_us = scene.activity.effects.last().map_or(0, |effect| effect.at_us);
     opacities(&texts(scene, Layers::DEFAULT, now_us), wanted).contains(&1.0)
-}
-
-#[test]
-fn an_idle_client_fades_under_a_line_but_entries_do_not() {
-    let viewing = watch_script(
-        "at 0 ms: write x=1 by c1 to S1\nwhen everybody has x=1\n  narrate: First x=1.\n  write y=2 by c2 to S1\n\
-         when everybody logged y=2\n  narrate: S1 copies y=2.\n+50 ms: say: Done.",
-    );
-    let scene = at_rest(&viewing, 1);
-    let shown = texts(scene, Layers::DEFAULT, u64::MAX / 2);
-    for write in ["x=1", "y=2"] {
-        assert_eq!(opacities(&shown, write), [1.0; 3]);
-    }
-    assert_eq!(opacities(&shown, "client C2"), [1.0]);
-    let faded = opacities(&shown, "client C1");
-    assert!(faded[0] < 0.5, "{faded:?}");
-
-    let still = Still {
-        size: LAPTOP,
-        highlight: Highlight::default(),
-        arrangement: Arrangement::RingOnly,
-        colors: Colors::Fixed(Theme::Light),
-        layers: Layers::DEFAULT,
-        locale: Lang::En.into(),
-        is_frame: false,
-        clip_picture: None,
-        live_layers: None,
-    };
-    let faded_group = format!("opacity=\"{}\"", faded[0]);
-    assert!(!still.draw(scene, u64::MAX / 2).to_string().contains(&faded_group));
 }
 
 #[test]

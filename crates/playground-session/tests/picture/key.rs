@@ -1,4 +1,4 @@
-//! The key below the ring has room for its symbols, and holds still.
+//! The key below the ring has room for its symbols, and lists those of the current step.
 
 use playground_session::model::{Layers, Symbol};
 use playground_session::picture::{Glyph, Mark, Picture};
@@ -34,29 +34,32 @@ fn every_example_with_up_to_five_servers_has_room_for_its_key() {
 }
 
 #[test]
-fn items_are_added_as_an_example_plays_and_never_move() {
+fn the_key_lists_the_marks_of_the_current_step_and_changes_only_with_it() {
     let mut session = Session::new(1);
     let example = library(Lang::En).find("partition").unwrap();
     session.update(Action::OpenExample { example, stop: 0 });
-    let mut keys: Vec<Vec<Mark>> = Vec::new();
+    let mut has_votes = Vec::new();
     for _ in 0..4 {
-        while session.is_playing() {
+        let mut keys = Vec::new();
+        loop {
             let picture = Picture::new(&session.scene(), (382.0, 316.0), Layers::DEFAULT, Lang::En);
-            let is_text = |mark: &&Mark| {
-                matches!(
-                    mark,
-                    Mark::Stamp {
-                        glyph: Glyph::Text { .. },
-                        ..
-                    }
-                )
+            let meaning = |mark: &Mark| match mark {
+                Mark::Stamp {
+                    glyph: Glyph::Text { text, .. },
+                    ..
+                } => Some(text.to_string()),
+                _ => None,
             };
-            keys.push(picture.key_marks().iter().filter(is_text).cloned().collect());
+            keys.push(Vec::from_iter(picture.key_marks().iter().filter_map(meaning)));
+            if !session.is_playing() {
+                break;
+            }
             session.tick(250_000);
         }
+        keys.dedup();
+        assert_eq!(keys.len(), 1, "{keys:#?}");
+        has_votes.push(keys[0].iter().any(|meaning| meaning == "vote"));
         session.update(Action::NextStop);
     }
-    keys.dedup();
-    assert!(keys.len() > 2);
-    assert!(keys.windows(2).all(|pair| pair[1].starts_with(&pair[0])), "{keys:#?}");
+    assert_eq!(has_votes, [false, true, false, false]);
 }

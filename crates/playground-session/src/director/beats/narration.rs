@@ -159,7 +159,9 @@ fn add_happenings(draft: &mut Draft, shares: &[&Happening], footage: &Footage, l
         .chain(recent.iter().filter(is_like_meant))
         .collect();
     draft.focus.protagonist = protagonist(&acting);
-    draft.focus.messages = (!meant.is_empty()).then(|| flights::related(&footage.flights, &meant).into());
+    let actions = own.iter().filter(|happening| happening.what.is_action());
+    let followed: Vec<&Happening> = acting.iter().chain(actions).copied().collect();
+    draft.focus.messages = (!followed.is_empty()).then(|| flights::related(&footage.flights, &followed).into());
 
     let of_happenings = meant.iter().flat_map(|happening| happening.targets());
     let added = of_happenings.filter(|target| names_nobody || matches!(target, Target::Entry { .. }));

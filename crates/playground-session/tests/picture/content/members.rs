@@ -11,10 +11,7 @@ fn a_newcomer_has_its_seat_from_the_start_and_its_entries_say_what_they_do() {
     let script = format!("servers: 3\n{START}at 300 ms: add learner S4\nat 600 ms: add S4");
     let [mut before, mut as_learner, mut as_voter] = [200, 500, 800].map(|ms| session_at(&script, ms));
     assert_says(&mut before, &["S4", "not added yet", "3 voters · a majority is 2"]);
-    assert_says(
-        &mut as_learner,
-        &["add", "learner", "not a voter", "3 voters · a majority is 2"],
-    );
+    assert_says(&mut as_learner, &["add", "learner", "3 voters · a majority is 2"]);
     assert_says(&mut as_voter, &["promote", "4 voters · a majority is 3"]);
     assert_eq!(picture(&mut before).ring.seats, picture(&mut as_voter).ring.seats);
 }

@@ -80,7 +80,7 @@ fn a_client_keeps_its_last_write_while_it_waits() {
     let mut session = after_start("at 320 ms: write z=9 by c1 to S3", 321);
     assert_says(&mut session, &["C1 awaits z=9", "x=3 written"]);
 
-    for text in ["refused a request", "z=9 written"] {
+    for text in ["ask S2", "z=9 written"] {
         step_until(&mut session, text);
     }
 }

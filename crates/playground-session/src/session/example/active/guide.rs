@@ -56,10 +56,6 @@ impl ActiveExample {
             is_at_stop: is_at_stop || self.attempt().is_some(),
             hint: self.hint(playhead, wrote_too_early),
             subject: self.tour_step().and_then(|step| step.subject),
-            symbols_seen: self
-                .example
-                .cast
-                .symbols_seen(if has_left { u64::MAX } else { timeline.moment().step }),
         }
     }
 

@@ -1,0 +1,86 @@
+//! Decides what the words on screen are about, so that the picture can keep quiet about the rest. The words are a
+//! film's line, or the caption after it.
+
+use super::example::Stop;
+use super::{
+    Cargo, DiskState, EffectKind, Focus, Layer, Layers, MessageKind, MessageView, Role, Scene, ServerView, Target,
+    prose,
+};
+
+impl Scene {
+    /// Whether a message is drawn faintly. Once a line is over, its messages stay as they were until the next line,
+    /// unless the caption points at them.
+    pub fn recedes(&self, message: &MessageView) -> bool {
+        if let Some(focus) = self.focus() {
+            return !focus.includes(message);
+        }
+        let is_pointed_at = self.caption_on_screen().is_some_and(|stop| points_at(stop, message));
+        let past = self.staging.past_focus.as_ref();
+        past.is_some_and(|past| message.sent_us <= past.until_us && !past.focus.includes(message) && !is_pointed_at)
+    }
+
+    /// What the current line is about, or else the one that has just ended.
+    pub fn latest_focus(&self) -> Option<&Focus> {
+        self.focus()
+            .or(self.staging.past_focus.as_ref().map(|past| &past.focus))
+    }
+
+    /// Whether the caption, or else the latest line, names this server or points at it.
+    pub fn speaks_of(&self, server: u64) -> bool {
+        match self.caption_on_screen() {
+            Some(stop) => {
+                let names = self.presentation().names;
+                let notes = stop.notes.iter().map(|(server, _)| server);
+                stop.servers.iter().chain(notes).any(|&id| id == server)
+                    || prose::names(&prose::plain(&stop.text, names), &names.of(server))
+            }
+            None => self
+                .latest_focus()
+                .is_some_and(|focus| focus.targets.has(Target::Server(server))),
+        }
+    }
+
+    /// The same, but words that single out no server are about all of them.
+    pub fn is_about(&self, server: u64) -> bool {
+        self.speaks_of(server) || !self.servers.iter().any(|other| self.speaks_of(other.id))
+    }
+
+    /// The stop whose caption is shown, unless a line has taken its place.
+    pub fn caption_on_screen(&self) -> Option<&Stop> {
+        self.current_stop().filter(|_| self.subtitle.is_none())
+    }
+
+    /// Whether the reader only watches an example with captions. Somebody who acts needs all the details.
+    pub fn is_narrated(&self) -> bool {
+        let open = self.example.as_ref();
+        open.is_some_and(|open| open.is_followed() && open.example.has_captions())
+    }
+
+    /// Whether a follower's vote may be labeled. In an example, its election must be under way or just won.
+    pub(super) fn tells_of_vote(&self, voter: &ServerView, layers: Layers) -> bool {
+        let is_current = |candidate: &ServerView| {
+            let mut effects = self.activity.effects.iter();
+            let has_just_won =
+                effects.any(|effect| effect.server == candidate.id && effect.kind == EffectKind::Elected);
+            Some(candidate.id) == voter.voted_for
+                && candidate.term == voter.term
+                && (candidate.role == Role::Candidate || has_just_won)
+                && (self.is_about(voter.id) || self.is_about(candidate.id))
+        };
+        !self.is_narrated() || layers.has(Layer::PastVotes) || self.servers.iter().any(is_current)
+    }
+
+    /// Whether the picture says what a server has yet to save. In an example, that takes a disk with a fault.
+    pub fn tells_of_saving(&self, server: &ServerView, layers: Layers) -> bool {
+        let is_held_up = server.disk != DiskState::Normal && self.is_about(server.id);
+        !self.is_narrated() || layers.has(Layer::Disks) || is_held_up
+    }
+}
+
+/// A caption points at the news to and from the servers that it looks at, and at any request that awaits its fate.
+fn points_at(stop: &Stop, message: &MessageView) -> bool {
+    let is_no_op = matches!(&message.cargo, Cargo::Entry(_, entry) if entry.is_no_op());
+    let is_news = !is_no_op && !matches!(message.kind, MessageKind::Heartbeat | MessageKind::Accepted);
+    let is_looked_at = [message.from, message.to].iter().any(|end| stop.servers.contains(end));
+    message.kind == MessageKind::Request || (message.is_between_servers() && is_news && is_looked_at)
+}

@@ -1,0 +1,150 @@
+//! What the words are not about recedes or goes, and stays so while the film pauses.
+
+use std::rc::Rc;
+
+use playground_session::model::{EffectKind, Layers, MessageKind, Scene};
+use playground_session::picture::{Picture, Shape};
+use playground_session::session::{Action, Session};
+use playground_session::view::library;
+use playground_text::Lang;
+
+use super::passages::watch_script;
+use super::subjects::{LAPTOP, at_rest, texts};
+use super::viewer::watch;
+use super::{at_stop, watch_after};
+
+/// The words on the servers' cards and on the canvas.
+fn words(scene: &Rc<Scene>, layers: Layers, now_us: u64) -> Vec<String> {
+    let ring = layers.ring_of(scene);
+    let picture = Picture::new(&ring, LAPTOP, layers, Lang::En);
+    let titles = ring.servers.iter().flat_map(|server| picture.title(server));
+    let titles = titles.filter_map(|shape| match shape {
+        Shape::Label(label) => Some(label.text),
+        Shape::Path { .. } => None,
+    });
+    titles
+        .chain(texts(scene, layers, now_us).into_iter().map(|(text, _)| text))
+        .collect()
+}
+
+fn mentions(session: &mut Session, layers: &str, wanted: &str) -> bool {
+    let words = words(&session.scene(), Layers::parse(layers).unwrap(), session.now_us());
+    words.iter().any(|text| text.contains(wanted))
+}
+
+#[test]
+fn messages_that_have_receded_stay_so_at_the_caption_unless_it_points_at_them() {
+    let scene = at_stop("keep-timer-on-denied-vote", 0).scene();
+    let kinds: Vec<_> = scene
+        .in_flight()
+        .map(|message| (message.kind, scene.recedes(message)))
+        .collect();
+    assert_eq!(kinds, [(MessageKind::Heartbeat, true); 2]);
+
+    // The caption is about the late message.
+    let scene = at_stop("truncate-only-on-conflict", 0).scene();
+    let mut clear = scene.in_flight().filter(|message| !scene.recedes(message));
+    assert!(clear.any(|message| matches!(message.kind, MessageKind::Entries(_)) && message.to == 2));
+}
+
+#[test]
+fn no_words_are_faded_wherever_a_film_is_paused() {
+    for id in ["partition", "four-servers", "overlapping-majorities"] {
+        let mut session = Session::new(1);
+        let example = library(Lang::En).find(id).unwrap();
+        session.update(Action::OpenExample { example, stop: 0 });
+        let mut receded = 0;
+        for _ in 0..100 {
+            watch(&mut session, |_, seconds| seconds > 0.4);
+            let is_at_stop = !session.is_playing();
+            session.update(Action::Pause);
+            let scene = session.scene();
+            receded += scene.in_flight().filter(|message| scene.recedes(message)).count();
+            // Overwritten entries and a close-up fade in or out.
+            let mut effects = scene.activity.effects.iter();
+            if scene.staging.comparison.is_none()
+                && !effects.any(|effect| matches!(effect.kind, EffectKind::Overwritten { .. }))
+            {
+                let mut faded = texts(&scene, Layers::DEFAULT, session.now_us());
+                faded.retain(|(text, opacity)| *opacity < 1.0 && !text.is_empty());
+                assert_eq!(faded, [], "{id} at {} µs", session.now_us());
+            }
+            let has_next = scene
+                .example
+                .as_ref()
+                .is_some_and(|open| open.reached < open.stop_count());
+            match (is_at_stop, has_next) {
+                (true, false) => break,
+                (true, true) => session.update(Action::NextStop),
+                (false, _) => session.update(Action::Play),
+            }
+        }
+        assert!(receded > 0, "{id}");
+    }
+}
+
+#[test]
+fn a_note_goes_while_the_line_is_about_another_server() {
+    let viewing = watch_script(
+        "at 0 ms: write x=1 by c1 to S1\nwhen everybody has x=1\n  narrate: S1 has committed it.\n\
+         +1 ms: crash S3\n  narrate: S3 crashes.\n+1 ms: say: Done.",
+    );
+    let has_note = |line| {
+        let words = words(at_rest(&viewing, line), Layers::DEFAULT, u64::MAX / 2);
+        words.iter().any(|text| text.starts_with("x=1 committed"))
+    };
+    assert_eq!([0, 1].map(has_note), [true, false]);
+}
+
+#[test]
+fn an_example_labels_old_votes_and_unsaved_state_only_if_its_layers_name_them() {
+    let mut restarted = at_stop("preferred-leader", 1);
+    assert!(!mentions(&mut restarted, "", "voted for"));
+    assert!(mentions(&mut restarted, "+votes", "voted for"));
+
+    let mut candidate = at_stop("back-with-a-high-term", 0);
+    assert!(!mentions(&mut candidate, "", "vote unsaved"));
+    assert!(mentions(&mut candidate, "+disks", "vote unsaved"));
+
+    // A reader who steps in sees everything.
+    restarted.update(Action::Toggle { server: 3 });
+    restarted.update(Action::Pause);
+    assert!(mentions(&mut restarted, "", "voted for"));
+}
+
+#[test]
+fn entries_that_come_back_at_once_are_not_called_overwritten() {
+    let overwritten = |session: &mut Session, action| {
+        let viewing = watch_after(session, action);
+        let scenes = viewing.lines.iter().flat_map(|line| &line.scenes);
+        let effects = scenes.flat_map(|scene| scene.activity.effects.iter());
+        let counts = effects.filter_map(|effect| match effect.kind {
+            EffectKind::Overwritten { count, .. } => Some(count),
+            _ => None,
+        });
+        counts.max()
+    };
+    let mut session = at_stop("truncate-only-on-conflict", 0);
+    assert_eq!(overwritten(&mut session, Action::ReplayToStop), None);
+    assert_eq!(overwritten(&mut session, Action::NextStop), Some(1));
+}
+
+#[test]
+fn hidden_retries_have_no_columns() {
+    let mut session = at_stop("four-servers", 2);
+    assert!(session.scene().logs[0].last_index() > 3);
+    assert!(!mentions(&mut session, "", "retry"));
+}
+
+#[test]
+fn two_majorities_of_one_term_have_bands_only_if_both_can_be_drawn() {
+    let bands = |id| {
+        let scene = at_stop(id, 1).scene();
+        let layers = scene.presentation().layers.unwrap();
+        let ring = layers.ring_of(&scene);
+        Picture::new(&ring, LAPTOP, layers, Lang::En)
+            .bands(&ring.zones, &ring.servers)
+            .len()
+    };
+    assert_eq!(["overlapping-majorities", "persist-vote"].map(bands), [2, 0]);
+}
