@@ -49,6 +49,19 @@ isolated("a trace can be gzipped, dropped, pasted, or given in the URL", async (
   }
 });
 
+isolated("the log table opens at the index of the violation, far from the end of the logs", async ({ page }) => {
+  const log = Array.from({ length: 29 }, (_, n) => ({ term: 1, value: `v${n}` }));
+  const events = [
+    { t: 1, server: "a", role: "leader", term: 1, log, commit: 29 },
+    { t: 2, server: "b", role: "follower", term: 1, log },
+    { t: 3, server: "c", role: "follower", term: 1, log: log.with(11, { term: 1, value: "other" }), commit: 29 },
+  ];
+  const body = events.map((event) => JSON.stringify(event)).join("\n");
+  await page.route("**/long.jsonl", (route) => route.fulfill({ body }));
+  const playground = await Playground.open(page, "index.html?trace=long.jsonl");
+  await expect(playground.entry(3, 12)).toBeInViewport({ ratio: 0.9 });
+});
+
 isolated(
   "an element shows the trace in its attribute, and its cluster once the attribute is removed",
   async ({ page, watch }) => {

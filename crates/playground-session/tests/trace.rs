@@ -8,7 +8,7 @@
 use std::fmt::Write as _;
 
 use playground_session::model::trace::OpenTrace;
-use playground_session::model::{Action, Membership, Role, Scene};
+use playground_session::model::{Action, Membership, Role, Scene, Target};
 use playground_session::session::Player;
 use playground_session::trace::{Opening, Viewer};
 use playground_text::Lang;
@@ -83,6 +83,14 @@ fn a_trace_opens_at_its_first_violation_with_the_causes() {
     // The viewer is paused right after the last step.
     assert_eq!(cursor_us(&viewer), violation.steps[2].at_us);
     assert!(scene.servers[2].violates_property && !scene.playing);
+}
+
+#[test]
+fn a_violation_points_at_its_index_only_while_the_cursor_is_there() {
+    let mut viewer = open(&trace_of("check-previous-entry")).unwrap();
+    assert_eq!(viewer.scene().pointed_at(), [Target::Index(3)]);
+    viewer.update(Action::StepBack);
+    assert_eq!(viewer.scene().pointed_at(), []);
 }
 
 #[test]

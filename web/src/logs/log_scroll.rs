@@ -163,6 +163,8 @@ impl LogScroll {
             && self.highlighted != highlighted
         {
             self.highlighted = highlighted;
+            // The end may have been at an offset before the highlight's.
+            self.end_px = None;
             scroll_to_column(scroller, highlighted.map(|index| index.saturating_sub(extent.first)));
             return true;
         }
