@@ -3,8 +3,8 @@
 
 use super::example::Stop;
 use super::{
-    Cargo, DiskState, EffectKind, Focus, Layer, Layers, MessageKind, MessageView, Role, Scene, ServerView, Target,
-    prose,
+    Actor, Cargo, DiskState, EffectKind, Focus, Layer, Layers, MessageKind, MessageView, PastFocus, Role, Scene,
+    ServerView, prose,
 };
 
 impl Scene {
@@ -15,34 +15,44 @@ impl Scene {
             return !focus.includes(message);
         }
         let is_pointed_at = self.caption_on_screen().is_some_and(|stop| points_at(stop, message));
-        let past = self.staging.past_focus.as_ref();
+        let past = self.past_focus();
         past.is_some_and(|past| message.sent_us <= past.until_us && !past.focus.includes(message) && !is_pointed_at)
     }
 
     /// What the current line is about, or else the one that has just ended.
     pub fn latest_focus(&self) -> Option<&Focus> {
-        self.focus()
-            .or(self.staging.past_focus.as_ref().map(|past| &past.focus))
+        self.focus().or(self.past_focus().map(|past| &past.focus))
     }
 
-    /// Whether the caption, or else the latest line, names this server or points at it.
+    /// Only an example's own caption can be read here. Words from elsewhere may be about anything.
+    fn past_focus(&self) -> Option<&PastFocus> {
+        let has_words = self.subtitle.is_some() || (self.is_narrated() && self.current_stop().is_some());
+        self.staging.past_focus.as_ref().filter(|_| has_words)
+    }
+
+    /// The servers that the caption, or else the latest line, names or points at.
+    pub fn named_servers(&self) -> Vec<u64> {
+        let ids = self.servers.iter().map(|server| server.id);
+        let Some(stop) = self.caption_on_screen() else {
+            let focus = self.latest_focus();
+            return ids
+                .filter(|&id| focus.is_some_and(|focus| focus.names(Actor::Server(id))))
+                .collect();
+        };
+        let names = self.presentation().names;
+        let caption = prose::plain(&stop.text, names);
+        let is_named = |&id: &u64| {
+            stop.servers.contains(&id)
+                || stop.notes.iter().any(|(noted, _)| *noted == id)
+                || prose::names(&caption, &names.of(id))
+        };
+        ids.filter(is_named).collect()
+    }
+
+    /// Whether the words name this server. If they single out no server, they speak of all.
     pub fn speaks_of(&self, server: u64) -> bool {
-        match self.caption_on_screen() {
-            Some(stop) => {
-                let names = self.presentation().names;
-                let notes = stop.notes.iter().map(|(server, _)| server);
-                stop.servers.iter().chain(notes).any(|&id| id == server)
-                    || prose::names(&prose::plain(&stop.text, names), &names.of(server))
-            }
-            None => self
-                .latest_focus()
-                .is_some_and(|focus| focus.targets.has(Target::Server(server))),
-        }
-    }
-
-    /// The same, but words that single out no server are about all of them.
-    pub fn is_about(&self, server: u64) -> bool {
-        self.speaks_of(server) || !self.servers.iter().any(|other| self.speaks_of(other.id))
+        let named = self.named_servers();
+        named.is_empty() || named.contains(&server)
     }
 
     /// The stop whose caption is shown, unless a line has taken its place.
@@ -65,14 +75,14 @@ impl Scene {
             Some(candidate.id) == voter.voted_for
                 && candidate.term == voter.term
                 && (candidate.role == Role::Candidate || has_just_won)
-                && (self.is_about(voter.id) || self.is_about(candidate.id))
+                && (self.speaks_of(voter.id) || self.speaks_of(candidate.id))
         };
         !self.is_narrated() || layers.has(Layer::PastVotes) || self.servers.iter().any(is_current)
     }
 
     /// Whether the picture says what a server has yet to save. In an example, that takes a disk with a fault.
     pub fn tells_of_saving(&self, server: &ServerView, layers: Layers) -> bool {
-        let is_held_up = server.disk != DiskState::Normal && self.is_about(server.id);
+        let is_held_up = server.disk != DiskState::Normal && self.speaks_of(server.id);
         !self.is_narrated() || layers.has(Layer::Disks) || is_held_up
     }
 }

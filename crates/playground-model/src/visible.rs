@@ -194,14 +194,18 @@ impl EntryView {
 
 /// A message that carries or confirms a hidden entry looks like a heartbeat or its reply.
 fn visible_message(message: &MessageView, scene: &Scene) -> MessageView {
-    let is_filler = |entry: &EntryView| entry.is_no_op() || entry.is_copy;
+    // Only a log knows whether its entry is a retry.
+    let is_hidden = |index, entry: &EntryView| {
+        let mut logged = scene.activity.tails.iter().filter_map(|tail| tail.get(index));
+        scene.hides_index(index) && (entry.is_no_op() || logged.any(|logged| logged.is_copy))
+    };
     let mut message = message.clone();
     match &mut message.cargo {
-        Cargo::Entry(index, entry) if is_filler(entry) && scene.hides_index(*index) => {
+        Cargo::Entry(index, entry) if is_hidden(*index, entry) => {
             message.kind = MessageKind::Heartbeat;
             message.cargo = Cargo::Nothing;
         }
-        Cargo::Confirms(index, entry) if is_filler(entry) && scene.hides_index(*index) => message.cargo = Cargo::NoNews,
+        Cargo::Confirms(index, entry) if is_hidden(*index, entry) => message.cargo = Cargo::NoNews,
         Cargo::Entry(_, entry) | Cargo::Confirms(_, entry) if scene.hides_no_ops() => {
             *entry = entry.without_no_op_label();
         }

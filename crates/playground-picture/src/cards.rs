@@ -14,6 +14,7 @@
 use playground_model::{Layer, Membership, Role, Scene, ServerView, VoteMark, prose};
 use playground_text::{picture, ring};
 
+use super::notes::trouble_note;
 use super::pips::Pips;
 use super::servers::{FONT_SIZE_MIN, not_on_disk_underline};
 use super::shape::{Label, Shape};
@@ -31,7 +32,7 @@ const TITLE_SHARE_MAX: f64 = 0.6;
 /// A name gets a smaller font if it would take more than this share of its row.
 const NAME_SHARE: f64 = 0.75;
 /// The opacity of a tally that the line is not about.
-const RECEDED_OPACITY: f64 = 0.35;
+const RECEDED_TALLY_OPACITY: f64 = 0.35;
 
 impl Picture {
     /// The words on a card that rarely change: a long name, the role, the vote and the author's note. A vote that is
@@ -74,13 +75,17 @@ impl Picture {
             if let Some((counter, row)) = counter.as_ref().zip(self.tally_row(server)) {
                 let mut pips = Vec::new();
                 Pips::new(&counter.tally, row).draw(self.term_color(server.term).line, &mut pips);
-                let opacity = if recedes { RECEDED_OPACITY } else { 1.0 };
+                let opacity = if recedes { RECEDED_TALLY_OPACITY } else { 1.0 };
                 marks.extend(pips.into_iter().map(|mark| mark.faded(opacity)));
             }
-            if !recedes
-                && card.note.height > 0.0
+            let note = if recedes {
+                trouble_note(server)
+            } else {
+                self.choose_note(scene, server, counter, clock)
+            };
+            if card.note.height > 0.0
                 && server.note.is_none()
-                && let Some(note) = self.choose_note(scene, server, counter, clock)
+                && let Some(note) = note
                 && !note.wordings.is_empty()
             {
                 let glyph = self.note_glyph(&note, card.note.width);

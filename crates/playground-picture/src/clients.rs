@@ -76,7 +76,8 @@ impl Picture {
             if let Some(place) = self.ring.client(client.id) {
                 // A refusal is incidental in an example, unless the words name its server.
                 let client = ClientView {
-                    refused_by: (client.refused_by).filter(|&server| !scene.is_narrated() || scene.speaks_of(server)),
+                    refused_by: (client.refused_by)
+                        .filter(|&server| !scene.is_narrated() || scene.named_servers().contains(&server)),
                     ..client.clone()
                 };
                 let missed_write = scene.situation.write_missed_by(client.id);

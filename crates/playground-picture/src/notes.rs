@@ -163,7 +163,7 @@ fn timeout_note(server: &ServerView, counter: Option<&Counter>) -> Option<Note> 
 }
 
 /// Mentions a violation, the entries that a crash has lost, or an unusual condition of the server.
-fn trouble_note(server: &ServerView) -> Option<Note> {
+pub(super) fn trouble_note(server: &ServerView) -> Option<Note> {
     if server.violates_property {
         return Some(Note::new(BAD, [ring::legend_accused(), words::accused_in_short()]));
     }

@@ -54,7 +54,7 @@ impl Subject<'_> {
         self.names_no_ops || is_selected || self.pointed.covers(server, index)
     }
 
-    /// A client stays if the words name its request, or speak of clients without naming any.
+    /// A client stays if the words name its request, or speak of clients without naming any. So does a wrong answer.
     pub(super) fn client_recedes(&self, client: &ClientView) -> bool {
         let Some(focus) = self.focus else { return false };
         let is_context = focus
@@ -75,7 +75,11 @@ impl Subject<'_> {
         let is_named = focus.names(Actor::Client(client.id))
             || self.pointed.has(Target::Client(client.id))
             || prose::names(&self.words, &format!("C{}", client.id));
-        !(is_named || is_context || names_request || (names_none && speaks_of_clients))
+        // "The client" is one that waits, if any does.
+        let clients = &self.scene.activity.clients;
+        let may_be_meant = client.call.is_some() || clients.iter().all(|other| other.call.is_none());
+        let is_meant = names_none && speaks_of_clients && may_be_meant;
+        !(is_named || is_context || names_request || is_meant || client.flaw.is_some())
     }
 
     /// Whether a server's tally and note recede. One that counts a write which the words name stays.
@@ -110,7 +114,7 @@ impl Subject<'_> {
                 .is_some_and(|context| context.has(Target::Server(server)));
             names_no_server
                 || is_context
-                || self.scene.is_about(server)
+                || self.scene.speaks_of(server)
                 || focus.targets.targets().chain(self.pointed.targets()).any(is_own)
         })
     }

@@ -51,9 +51,8 @@ impl Barriers {
             return Barriers::default();
         }
         let mut group_of = group_servers(ring.spec.servers, links);
-        // Seats reserved for future servers join S1's group, so they get no walls of their own. They are next to
-        // S1, which is usually the leader that adds them.
-        group_of.resize(ring.seats.len(), group_of[0]);
+        // Seats reserved for future servers join the last server's group, so they get no walls of their own.
+        group_of.resize(ring.seats.len(), group_of[ring.spec.servers - 1]);
         let walls = walls_between(ring, &group_of);
 
         let mut on_links = Vec::new();

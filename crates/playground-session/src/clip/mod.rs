@@ -305,6 +305,10 @@ impl Clip {
         let stop = if frame.is_shot { shot.example_stop } else { None };
         let mut scene = self.scene_at_stop(frame.position, stop);
         let edited = Rc::make_mut(&mut scene);
+        // The motion after a stop can begin at the stop's very time.
+        if let Some((open, stop)) = edited.example.as_mut().zip(shot.example_stop) {
+            open.reached = open.reached.max(stop + 1);
+        }
         // A paused picture moves its messages apart, which would make them jerk whenever a line is being read.
         edited.playing = !frame.is_shot;
         edited.subtitle.clone_from(&frame.subtitle);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_session::model::{EffectKind, Layers, MessageKind, Scene};
+use playground_session::model::{Cargo, EffectKind, Layers, MessageKind, Scene};
 use playground_session::picture::{Picture, Shape};
 use playground_session::session::{Action, Session};
 use playground_session::view::library;
@@ -134,6 +134,13 @@ fn hidden_retries_have_no_columns() {
     let mut session = at_stop("four-servers", 2);
     assert!(session.scene().logs[0].last_index() > 3);
     assert!(!mentions(&mut session, "", "retry"));
+
+    let viewing = watch_after(&mut session, Action::ReplayToStop);
+    for scene in viewing.lines.iter().flat_map(|line| &line.scenes) {
+        let ring = Layers::DEFAULT.ring_of(scene);
+        let mut cargoes = ring.messages.iter().map(|message| &message.cargo);
+        assert!(!cargoes.any(|cargo| matches!(cargo, Cargo::Entry(4.., _))));
+    }
 }
 
 #[test]
