@@ -81,7 +81,8 @@ function fill(placeholder, args) {
 function choosePlural(format, value) {
   const [, one, many] = format.split("|");
   if (value instanceof RegExp) return new RegExp(`${sourceOf(many)}|${sourceOf(one)}`);
-  return value === 1 ? one : many;
+  // A string stands for a list with one item.
+  return value === 1 || typeof value === "string" ? one : many;
 }
 
 /**

@@ -49,6 +49,8 @@ crate::texts! {
     is_no_leader = "it is not the leader", "它不是 Leader";
     change_is_pending = "one change at a time", "上一次变更还没完成";
     first_commit_is_pending = "nothing from its term is committed", "它在本任期还没提交过条目";
+    transfer_is_pending = "a transfer is under way", "正在移交领导权";
+    is_no_other_voter = "only another voter can take over", "只有别的投票成员才能接任";
     nobody_can(request: Text) = "No leader is available to {request}.", "没有可用的 Leader，无法{request}。";
 
     // What is done to the network and to the settings.
@@ -104,12 +106,19 @@ crate::texts! {
         "{who} 写入 {things}，{whom} 复制并提交。";
     replicates_and_commits(who: List, things: List) = "{who} replicates and commits {things}.",
         "{who} 复制并提交 {things}。";
+    writes_and_confirms(who: List, things: List, whom: List) =
+        "{who} {who|writes|write} {things}, which {whom} commits and confirms.",
+        "{who} 写入 {things}，{whom} 提交后响应。";
+    replicates_and_confirms(who: List, things: List) = "{who} replicates, commits and confirms {things}.",
+        "{who} 复制并提交 {things}，响应客户端。";
     reads(who: List, whom: List, things: List) = "{who|Client|Clients} {who} {who|asks|ask} {whom} for {things}.",
         "客户端 {who} 向 {whom} 读取 {things}。";
     reads_locally(who: List, whom: List, things: List) = "{who|Client|Clients} {who} {who|asks|ask} {whom} for its local value of {things}.",
         "客户端 {who} 直接读 {whom} 本地的 {things}。";
     confirms_writes(who: List, whom: List, things: List) = "{who} tells {whom} that {things} {things|is|are} written.",
         "{who} 响应 {whom}：{things} 已写入。";
+    condition_failed(who: List, whom: List, things: List) = "{who} tells {whom} that {things} had no effect: the condition was false.",
+        "{who} 响应 {whom}：条件不成立，{things} 没有生效。";
     answers(who: List, whom: List, things: List) = "{who} tells {whom} that {things}.", "{who} 响应 {whom}：{things}。";
     answers_late(who: List, whom: List, things: List) = "{who}’s reply from before its crash tells {whom} that {things}.",
         "{who} 宕机前发出的响应送到了 {whom}：{things}。";
@@ -248,8 +257,8 @@ crate::texts! {
         "{who} 联系不上过半节点，选举一再失败。";
     keeps_failing_in_step(who: List) = "Elections keep failing: {who} {who|times|time} out after the same fixed wait.",
         "选举接连失败：{who} 又等了同样长的时间就超时。";
-    pre_votes_keep_failing(who: List) = "{who} {who|keeps|keep} asking for pre-votes, but {who|gets|get} too few.",
-        "{who} 一再发起预投票，始终不过半。";
+    pre_votes_keep_failing(who: List) = "{who} {who|has|have} had too few pre-votes so far, and {who|asks|ask} again.",
+        "{who} 的预投票一直没过半，又发起一轮。";
     catches_up(who: List, whom: List) = "{who} {who|catches|catch} up on the missed entries from {whom}.",
         "{who} 追上来了：{whom} 补发了缺少的条目。";
     catches_up_without_snapshot(who: List, whom: List) =

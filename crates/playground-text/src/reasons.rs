@@ -143,7 +143,7 @@ crate::texts! {
     conflict(from) = "The old entries conflicted with {from:name}’s log: same index, different term.",
         "它们与 {from:name} 的日志冲突：索引相同，任期不同。";
     committed_as_retry(why: Text, writes: Vec<Text>) =
-        "{why} They were never committed, but {writes|a retry|retries} of {writes} {writes|has|have} been.",
+        "{why} These entries were never committed, but the {writes|retry|retries} of {writes} {writes|was|were}.",
         "{why}被删除的条目从未提交，但 {writes} 已通过重试提交。";
     never_committed(why: Text) = "{why} They were never committed, so it is safe to delete them.", "{why}被删除的条目从未提交，所以可以丢弃。";
 

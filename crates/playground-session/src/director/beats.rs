@@ -9,6 +9,7 @@ mod folding;
 mod lead_in;
 mod narration;
 mod outcomes;
+mod reboots;
 mod selection;
 
 use std::collections::BTreeSet;
@@ -207,16 +208,14 @@ impl Draft {
             .iter()
             .rfind(|later| !first.what.commits_writes() && later.what.commits_writes());
         if let Some(commit) = commit {
+            let confirms = group.iter().any(folding::is_confirmation);
             joined.what = match first.what {
-                What::Writes => What::WritesAndCommits,
-                _ => What::ReplicatesAndCommits,
+                What::Writes => What::WritesAndCommits { confirms },
+                _ => What::ReplicatesAndCommits { confirms },
             };
             joined.entries.clone_from(&commit.entries);
         }
-        let text = match folding::reboot(group) {
-            Some([crashes, restarts]) => crashes.line_of_reboot(&restarts, layers),
-            None => joined.line(layers),
-        };
+        let text = reboots::line(group, layers).unwrap_or_else(|| joined.line(layers));
         let Moment { at, .. } = first.moment;
         Draft {
             text,
@@ -363,9 +362,15 @@ fn next_at_same_instant(draft: &Draft, footage: &Footage) -> Option<Moment> {
     (own.what.changes_cluster() && next.moment.at == own.moment.at).then_some(next.moment)
 }
 
-/// The next action, or else the next change of role among the servers that the line is about.
+/// The next action, the next change of role among the servers that the line is about, or the commit of what it deletes.
 fn outdated_at(draft: &Draft, footage: &Footage) -> Option<Moment> {
+    let own = footage.happenings_between(draft.before, draft.last);
     let outdates = |later: &&Happening| {
+        // A client's retry can bring a deleted write back.
+        let is_deletion_of_it = |own: &Happening| own.deletes_entries() && own.shares_a_thing(later);
+        if later.what.commits_writes() && !draft.is_authored && own.iter().any(is_deletion_of_it) {
+            return true;
+        }
         let is_about_subject = || later.who.iter().any(|&actor| draft.focus.names(actor));
         // Without a rule, a server can take back what the line says, such as its vote.
         let may_contradict = !draft.is_authored && matches!(later.what, What::Without(..));

@@ -156,6 +156,21 @@ fn a_rejection_is_shown_under_its_own_line_but_not_under_the_copy_that_follows()
 }
 
 #[test]
+fn the_lines_that_are_timed_to_a_decision_show_it() {
+    for (id, stop, expected) in [
+        ("figure-7", 0, "older: no vote"),
+        ("pre-vote-off", 0, "already voted"),
+        ("preferred-leader", 1, "already voted"),
+        ("after-quorum-loss", 1, "shorter: no vote"),
+        ("after-quorum-loss", 1, "longer: will vote"),
+        ("partition", 1, "outdated: rejected"),
+    ] {
+        let shown = results(&watch_after(&mut at_stop(id, stop), Action::NextStop));
+        assert!(shown.iter().any(|result| result.contains(expected)), "{id}: {shown:?}");
+    }
+}
+
+#[test]
 fn routine_traffic_is_not_compared() {
     let viewing = watch_script(
         "at 0 ms: write x=1 by c1 to S1\nwhen everybody has x=1\n\

@@ -98,8 +98,9 @@ fn shows_event(line: &Text, scenes: &[Rc<Scene>]) -> bool {
     let [who, whom] = ["who", "whom"].map(|parameter| actors(&text, parameter));
     let servers = || who.iter().filter_map(|actor| actor.server());
     if is_reboot(line) {
-        let was_down = |id| scenes.iter().any(|scene| server(scene, id).role == Role::Crashed);
-        return servers().all(|id| was_down(id) && server(last, id).role != Role::Crashed);
+        let is_down = |scene: &Scene, id| server(scene, id).role == Role::Crashed;
+        let stays_down = text.name() == "crashes";
+        return servers().all(|id| scenes.iter().any(|scene| is_down(scene, id)) && (stays_down || !is_down(last, id)));
     }
     if let Some(has_happened) = effect(&text) {
         return servers().all(|id| {
@@ -127,7 +128,8 @@ fn shows_event(line: &Text, scenes: &[Rc<Scene>]) -> bool {
     };
     match text.name() {
         "time_passes" => true,
-        "writes_and_commits" => whom.iter().copied().filter_map(Actor::server).all(commits),
+        "replicates_and_confirms" => servers().all(commits),
+        "writes_and_commits" | "writes_and_confirms" => whom.iter().copied().filter_map(Actor::server).all(commits),
         name if name.contains("commits") || name == "learns_commit" => servers().all(commits),
         "replicates" | "appends" | "appends_again" | "receives" | "overwrites" | "adopts_members" => {
             servers().all(|id| logs(id)[0].entries.log() != logs(id)[1].entries.log())

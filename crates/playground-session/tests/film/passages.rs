@@ -247,7 +247,7 @@ fn the_first_write_is_told_with_its_replication_and_a_later_one_in_one_line() {
         about("x=1").iter().any(|text| text.contains("to its followers")),
         "{texts:?}"
     );
-    assert_eq!(about("x=2"), ["C1 writes x=2, which S1 replicates and commits."]);
+    assert_eq!(about("x=2"), ["C1 writes x=2, which S1 commits and confirms."]);
 }
 
 #[test]

@@ -97,9 +97,14 @@ pub enum What {
     /// The user's request has to wait for an earlier one.
     Queues,
     /// A whole routine write in one line.
-    WritesAndCommits,
+    WritesAndCommits {
+        /// Whether it includes the answer.
+        confirms: bool,
+    },
     /// The same, from the write's arrival at the leader.
-    ReplicatesAndCommits,
+    ReplicatesAndCommits {
+        confirms: bool,
+    },
     Reads {
         is_local: bool,
     },
@@ -224,6 +229,8 @@ pub enum Answer {
     Right,
     /// The server has crashed while its answer was on the way.
     Late,
+    /// A conditional write has had no effect.
+    ConditionFailed,
     Stale,
     Wrong,
 }

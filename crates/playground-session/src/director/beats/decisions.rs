@@ -28,8 +28,10 @@ pub(crate) struct ShownDecision {
 /// Gives a beat its decisions, and keeps their requests and replies from receding.
 pub(super) fn add(beat: &mut Beat, draft: &Draft, footage: &Footage, layers: Layers) {
     let Some(focus) = &mut beat.focus else { return };
-    let mut own = footage.happenings_between(draft.before, draft.last).to_vec();
-    own.retain(|happening| draft.moments.contains(&happening.moment));
+    let stretch = footage.happenings_between(draft.before, draft.last).iter();
+    let own: Vec<&Happening> = stretch
+        .filter(|happening| draft.moments.contains(&happening.moment))
+        .collect();
     let is_by_named = |decision: &&Decision| focus.names(Actor::Server(decision.comparison.receiver));
     let first_named = focus.targets.targets().next();
     let is_meant = |decision: &&Decision| {

@@ -1,7 +1,6 @@
 //! Folds the stages of a routine write into one group, for a line such as “S1 replicates and commits x=1”. That line
-//! names one leader, and says of each write that it is committed. Anything less keeps its separate lines.
-//!
-//! A reboot is folded too: it is one instruction, but takes a crash and a restart for each server.
+//! names one leader, and says of each write that it is committed, or also confirmed. Anything less keeps its separate
+//! lines.
 
 use std::collections::BTreeSet;
 
@@ -23,27 +22,6 @@ pub(super) fn joined(group: &[&Happening]) -> Happening {
     joined
 }
 
-/// Makes one group of the crashes and restarts of an instant, if each server that crashes also restarts.
-pub(super) fn fold_reboots<'a>(groups: &[Group<'a>]) -> Vec<Group<'a>> {
-    let is_part = |group: &Group| group[0].what == What::Crashes || group[0].what.is_restart();
-    let runs = groups.chunk_by(|one, next| is_part(one) && is_part(next) && one[0].moment.at == next[0].moment.at);
-    runs.flat_map(|run| match run.concat() {
-        whole if reboot(&whole).is_some() => vec![whole],
-        _ => run.to_vec(),
-    })
-    .collect()
-}
-
-/// The crashes and the restarts of a group, each joined, if the group is a reboot.
-pub(super) fn reboot(group: &[&Happening]) -> Option<[Happening; 2]> {
-    let (restarts, crashes): (Group, Group) = group.iter().partition(|part| part.what.is_restart());
-    let is_undone = |crash: &&Happening| {
-        let mut later = restarts.iter().filter(|restart| restart.moment > crash.moment);
-        crash.what == What::Crashes && later.any(|restart| restart.who == crash.who)
-    };
-    (!crashes.is_empty() && crashes.iter().all(is_undone)).then(|| [joined(&crashes), joined(&restarts)])
-}
-
 /// Makes one group of each write from `first` on that is committed before anything else of note happens. That includes
 /// what the script has waited for, and the `outcomes` of other requests.
 pub(super) fn fold_writes(
@@ -57,7 +35,16 @@ pub(super) fn fold_writes(
         group[0].weight() <= Weight::Detail && !is_awaited(group, awaited_steps) && !has_outcome(group, outcomes)
     };
     for nth in (first..groups.len()).rev() {
-        if let Some((whole, count)) = whole_write(&groups[nth], &groups[nth + 1..], is_minor, flights) {
+        let (begun, later) = (&groups[nth], &groups[nth + 1..]);
+        // If only some of the writes are confirmed, their answers keep a line of their own.
+        let unanswered = later
+            .iter()
+            .take_while(|group| !group.iter().any(is_confirmation))
+            .count();
+        let mut attempts = [later.len(), unanswered].into_iter();
+        if let Some((whole, count)) =
+            attempts.find_map(|count_max| whole_write(begun, later, count_max, is_minor, flights))
+        {
             groups.splice(nth..=nth + count, [whole]);
         }
     }
@@ -84,6 +71,7 @@ pub(super) fn has_outcome(group: &Group, outcomes: &BTreeSet<Moment>) -> bool {
 fn whole_write<'a>(
     begun: &Group<'a>,
     later: &[Group<'a>],
+    count_max: usize,
     is_minor: impl Fn(&Group) -> bool,
     flights: &[Flight],
 ) -> Option<(Group<'a>, usize)> {
@@ -95,10 +83,12 @@ fn whole_write<'a>(
     };
     let is_stage = |group: &&Group| match group[0].what {
         // The line about a client's write would not name another one that follows.
-        What::Replicates(_) if first.what == What::Writes => group.iter().all(|append| {
-            let mut requests = begun.iter().flat_map(|write| flights::sent(flights, write));
-            requests.any(|request| Some(request.id) == append.message)
-        }),
+        What::Replicates(_) if first.what == What::Writes => {
+            group.iter().filter(|stage| stage.what.is_replication()).all(|append| {
+                let mut requests = begun.iter().flat_map(|write| flights::sent(flights, write));
+                requests.any(|request| Some(request.id) == append.message)
+            })
+        }
         What::Replicates(_) | What::Commits(_) | What::CommitsWithNoOp { .. } => group[0].who == *leader,
         What::ConfirmsWrites => group
             .iter()
@@ -110,7 +100,7 @@ fn whole_write<'a>(
             .any(|stage| stage.what.commits_writes() && stage.shares_a_thing(first)),
         _ => false,
     };
-    let count = later
+    let count = later[..count_max]
         .iter()
         .take_while(|group| is_stage(group) || is_minor(group))
         .count();
@@ -124,7 +114,12 @@ fn whole_write<'a>(
     let named = || whole.iter().filter(|stage| stage.what.is_like(&first.what));
     let share_one_fate =
         named().all(|write| named().all(|other| write.can_join(other)) && is_committed(write, &whole, flights));
-    share_one_fate.then_some((whole, count))
+    let answers = whole.iter().filter(|stage| is_confirmation(stage)).count();
+    (share_one_fate && (answers == 0 || answers == named().count())).then_some((whole, count))
+}
+
+pub(super) fn is_confirmation(stage: &&Happening) -> bool {
+    stage.what == What::ConfirmsWrites
 }
 
 /// Follows a write by its message and its index, because two writes can read the same.

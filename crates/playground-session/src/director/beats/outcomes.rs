@@ -8,18 +8,20 @@ use playground_view::explain::happening::{Happening, Prelude, What};
 use raft_sim::Moment;
 
 /// The moments of the answers, the refusals, the ends of transfers and the elections that keep failing. A client can
-/// be refused, and elections can fail, any number of times, so the first time stands for all.
+/// be refused, and elections can fail, any number of times, so the first time stands for all. A transfer is a new
+/// reason for a refusal, and so is a change to the cluster for a failure.
 pub(super) fn find(happenings: &[&Happening]) -> BTreeSet<Moment> {
-    let mut refused_clients: BTreeSet<Actor> = BTreeSet::new();
+    // The client, and whether a transfer was the reason.
+    let mut refusals: BTreeSet<(Actor, bool)> = BTreeSet::new();
     let mut successor = None;
     let mut are_failures_told = false;
     let mut is_outcome = |happening: &Happening| match happening.what {
         What::ConfirmsWrites | What::Answers(_) => {
-            refused_clients.remove(&happening.whom[0]);
+            refusals.retain(|&(client, _)| client != happening.whom[0]);
             true
         }
         What::Redirects { .. } | What::TurnsAway | What::RefusesDuringTransfer => {
-            refused_clients.insert(happening.whom[0])
+            refusals.insert((happening.whom[0], happening.what == What::RefusesDuringTransfer))
         }
         What::Refuses(..) | What::AbandonsTransfer => true,
         What::Campaigns {
@@ -31,7 +33,10 @@ pub(super) fn find(happenings: &[&Happening]) -> BTreeSet<Moment> {
         }
         ref victory if victory.is_victory() => successor.take().is_some_and(|successor| happening.who == [successor]),
         ref failure if failure.is_repeated_failure() => !std::mem::replace(&mut are_failures_told, true),
-        _ => false,
+        ref other => {
+            are_failures_told &= !other.changes_cluster();
+            false
+        }
     };
     let outcomes = happenings.iter().filter(|happening| is_outcome(happening));
     outcomes.map(|outcome| outcome.moment).collect()

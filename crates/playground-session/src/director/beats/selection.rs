@@ -8,11 +8,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use playground_model::{Actor, Layers};
-use playground_view::explain::happening::{Deed, Happening, Weight, What};
+use playground_view::explain::happening::{Deed, Happening, Prelude, Weight, What};
 use raft_sim::Moment;
 
-use super::folding::{Group, fold_reboots, fold_writes, has_outcome, is_awaited};
-use super::outcomes;
+use super::folding::{Group, fold_writes, has_outcome, is_awaited};
+use super::{outcomes, reboots};
 use crate::director::cue::Footage;
 use crate::director::gesture::GestureKind;
 
@@ -50,7 +50,7 @@ pub(super) fn main_groups<'a>(
     let happenings = visible(footage, stop, layers).map(|happening| as_failure(happening, footage));
     let happenings: Vec<&Happening> = happenings.collect();
     let outcomes = outcomes::find(&happenings);
-    let mut groups = fold_reboots(&groups(happenings, &outcomes, footage.glance_us));
+    let mut groups = reboots::fold(&groups(happenings, &outcomes, footage.glance_us));
     let first_commit = groups.iter().position(|group| group[0].what.commits_writes());
     // Writes are routine once the script has committed one, and also if they only set the stage for what it does next.
     let sets_stage = first_commit.is_some_and(|nth| groups[nth..].iter().any(|group| is_plot(group, footage)));
@@ -107,11 +107,28 @@ fn visible(footage: &Footage, until: Moment, layers: Layers) -> impl Iterator<It
         .filter(move |happening| happening.is_visible(layers))
 }
 
-/// Of all upshots, a passage tells only that elections keep failing. A forced timeout stays as it is.
+/// Of all upshots, a passage tells only that elections keep failing. A timeout that is forced, or that leads to a
+/// victory, stays as it is.
 fn as_failure<'a>(happening: &'a Happening, footage: &'a Footage) -> &'a Happening {
+    let succeeds = || {
+        let mut later = footage.happenings_after(happening.moment).iter();
+        let next = later.find(|later| later.what.changes_state() && later.who == happening.who);
+        next.is_some_and(|next| {
+            next.what.is_victory()
+                || matches!(
+                    next.what,
+                    What::Campaigns {
+                        after: Prelude::PreVote,
+                        ..
+                    }
+                )
+        })
+    };
     let upshots = &footage.upshots;
     match upshots.binary_search_by_key(&happening.moment, |upshot| upshot.moment) {
-        Ok(nth) if upshots[nth].what.is_repeated_failure() && !is_forced(&[happening], footage) => &upshots[nth],
+        Ok(nth) if upshots[nth].what.is_repeated_failure() && !is_forced(&[happening], footage) && !succeeds() => {
+            &upshots[nth]
+        }
         _ => happening,
     }
 }
@@ -248,7 +265,10 @@ fn weigh(groups: &[Group], nth: usize, awaited_steps: &[u64], footage: &Footage)
     };
     let mut chapter = earlier().take_while(|other| !begins_chapter(&other.what));
     let applies_in_passing = first.what == What::Applies && footage.follows_commit && nth + 1 < groups.len();
-    let fails_again = first.what.is_repeated_failure() && earlier().any(|other| other.what.is_repeated_failure());
+    let fails_again = first.what.is_repeated_failure()
+        && earlier()
+            .take_while(|other| !other.what.changes_cluster())
+            .any(|other| other.what.is_repeated_failure());
     let is_repeated = applies_in_passing || fails_again || chapter.any(is_earlier_round);
     if is_repeated && !begins_chapter(&first.what) && !first.what.commits_writes() {
         Weight::Routine
@@ -272,7 +292,9 @@ fn cause(groups: &[Group], nth: usize, routine_from: usize) -> Option<usize> {
             matches!(effect.what, What::ConfirmsWrites | What::Applies) && earlier.shares_a_thing(effect)
         }
         What::HoldsRead => matches!(effect.what, What::Answers(_)) && earlier.who == effect.who,
-        What::AsksForPreVotes => matches!(effect.what, What::AdoptsTerm { .. }) && earlier.who == effect.who,
+        What::AsksForPreVotes | What::PreVotesKeepFailing => {
+            matches!(effect.what, What::AdoptsTerm { .. }) && earlier.who == effect.who
+        }
         What::Retries => effect.what.is_replication() && earlier.whom == effect.who,
         What::Redirects { leader } => effect.what.is_replication() && effect.who == [Actor::Server(leader)],
         _ => false,

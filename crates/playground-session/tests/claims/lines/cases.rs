@@ -214,13 +214,25 @@ fn a_reboot_leaves_room_for_the_requests_around_it() {
         "at 0 ms: write x=1 by c1 to S1\nwhen c1 was told x=1: reboot everybody\n\
          when somebody leads: read x by c2\nwhen c2 was told x=1",
         &[
-            "C1 writes x=1, which S1 replicates and commits.",
+            "C1 writes x=1, which S1 commits and confirms.",
             "S1 and 4 other servers crash and restart right away.",
         ],
     );
     check_told(
         UNSAVED_SNAPSHOT,
         &["S2 crashes. S2 restarts without its unsaved snapshot."],
+    );
+}
+
+#[test]
+fn the_crashes_and_restarts_of_an_instant_keep_their_order_and_their_losses() {
+    check_told(
+        "servers: 3\nat 0 ms: crash S3\n+200 ms: restart S3; reboot S2\n+1 ms:",
+        &["S3 crashes.", "S3 restarts. S2 crashes and restarts right away."],
+    );
+    check_told(
+        "servers: 3\ndisk of S2: 30 ms\nat 0 ms: write x=1 by c1 to S1\nwhen c1 was told x=1: reboot everybody\n+1 ms:",
+        &["S1, S2 and S3 crash and restart right away. S2 restarts without x=1."],
     );
 }
 
@@ -253,7 +265,7 @@ fn a_write_that_sets_the_stage_leaves_room_for_the_plot() {
         "servers: 3\ntimeouts: manual\nat 0 ms: isolate S3; write x=1 by c1 to S1\n\
          when c1 was told x=1: crash S1; rejoin S3; time out S3\n+100 ms:",
         &[
-            "C1 writes x=1, which S1 replicates and commits.",
+            "C1 writes x=1, which S1 commits and confirms.",
             "S3 times out and asks for votes in term 2.",
             "S2 refuses to vote for S3, whose log is behind.",
         ],

@@ -51,6 +51,17 @@ fn clauses(line: &Text) -> Vec<Claim> {
         "link_fails_both_ways" => [("who", "whom"), ("whom", "who")]
             .map(|(from, to)| Claim::of(&beats::link_fails(list(from), list(to), claim.text("fault").clone())))
             .into(),
+        "writes_and_confirms" => [
+            &beats::writes(list("who"), list("things"), list("whom")),
+            &beats::replicates_and_confirms(list("whom"), list("things")),
+        ]
+        .map(clauses)
+        .concat(),
+        "replicates_and_confirms" => {
+            let mut clauses = clauses(&beats::replicates_and_commits(list("who"), list("things")));
+            clauses.push(claim);
+            clauses
+        }
         "replicates_and_commits" => vec![Claim::of(&beats::appends(list("who"), list("things"))), claim],
         _ => vec![claim],
     }

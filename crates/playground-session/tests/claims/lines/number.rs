@@ -41,7 +41,7 @@ fn agrees(sentence: &str, name: &str, items: &[Text]) -> bool {
         .and_then(|rest| rest.split([' ', ',', '.']).next())
         .unwrap_or_default();
 
-    let is_plural = items.len() > 1 || list.split(' ').any(|word| word == "entries");
+    let is_plural = items.len() > 1 || (items[0].name() != "quoted" && list.split(' ').any(|word| word == "entries"));
     if !is_plural {
         return !(is_subject && PLURAL_VERBS.contains(&next_word) || before.ends_with("Clients "));
     }

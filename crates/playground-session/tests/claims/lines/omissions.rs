@@ -10,8 +10,8 @@ use playground_session::model::example::Example;
 use playground_session::model::{AnswerView, label, prose};
 use playground_text::{Lang, Text};
 use raft_core::aliases::TimeoutNowReceived;
-use raft_core::{Reason, Term};
-use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Recording, Serial};
+use raft_core::{NodeId, Reason, Refusal, Term};
+use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Recording, RetryReason, Serial};
 
 use crate::claims::claim::Claim;
 use crate::claims::oracle::Oracle;
@@ -23,9 +23,10 @@ const ANSWERS: &[&str] = &[
     "answers_late",
     "answers_stale",
     "answers_wrongly",
+    "condition_failed",
     "confirms_writes",
-    "writes_and_commits",
-    "replicates_and_commits",
+    "writes_and_confirms",
+    "replicates_and_confirms",
 ];
 const CLIENT_REFUSALS: &[&str] = &["redirects", "turns_away", "refuses_during_transfer"];
 const OPERATOR_REFUSALS: &[&str] = &["refuses", "refuses_because", "nobody_can"];
@@ -49,6 +50,9 @@ pub(super) fn find(
     let mut refused = HashSet::new();
     let mut from = example.start_step;
     for stop in &example.stops {
+        // Each run of failures is told anew after a crash. The campaign that ends a run is no failure.
+        let mut failures = Vec::new();
+        let mut last_crash = from;
         while oracle.now.world.steps() < stop.step {
             oracle.advance(recording);
             let step = oracle.now.world.steps();
@@ -70,31 +74,50 @@ pub(super) fn find(
                 {
                     missing.push(("a write that is confirmed", step));
                 }
-                if is_another_failure(event, &oracle) && !is_told(FAILURES, from + 1..stop.step + 1, lines) {
-                    missing.push(("elections that keep failing", step));
+                if matches!(event.kind, EventKind::Crashed { .. }) && oracle.command().is_some() {
+                    last_crash = step;
+                }
+                if let Some((server, term)) = campaign_after_failures(event, &oracle)
+                    && !is_told(FAILURES, last_crash + 1..step + 1, lines)
+                {
+                    failures.push((server, term, step));
                 }
                 if is_write_or_election(event, &is_own) && is_told(&["time_passes"], step..step + 1, lines) {
                     missing.push(("a write or an election during a wait", step));
                 }
             }
         }
+        failures.retain(|&(server, term, _)| !oracle.has_won(server, term));
+        missing.extend(failures.iter().map(|&(.., step)| ("elections that keep failing", step)));
         from = stop.step;
     }
     missing
 }
 
-/// The outcome that an event is, with the kinds of lines that tell it. Only a request's first refusal counts.
+/// The outcome that an event is, with the kinds of lines that tell it. Only a request's first refusal counts, and its
+/// first during a transfer.
 fn outcome(
     event: &Event,
     oracle: &Oracle,
     is_own: impl Fn(ClientId) -> bool,
-    refused: &mut HashSet<(ClientId, Serial)>,
+    refused: &mut HashSet<(ClientId, Serial, bool)>,
 ) -> Option<(&'static str, &'static [&'static str])> {
     Some(match event.kind {
         EventKind::Returned { client, .. } if is_own(client) => ("an answer", ANSWERS),
         EventKind::TurnedAway {
-            client, serial, from, ..
-        } if is_own(client) && !oracle.now.is_down(from) && refused.insert((client, serial)) => {
+            client,
+            serial,
+            from,
+            why,
+            ..
+        } if is_own(client)
+            && !oracle.now.is_down(from)
+            && refused.insert((
+                client,
+                serial,
+                matches!(why, RetryReason::Refused(Refusal::Transferring { .. })),
+            )) =>
+        {
             ("the refusal of a client", CLIENT_REFUSALS)
         }
         EventKind::Refused { .. }
@@ -128,17 +151,17 @@ fn names(write: &str, step: u64, lines: &[Line]) -> bool {
     spanning.any(|(line, _)| prose::names(&line.text(Lang::En), write))
 }
 
-/// Whether a candidate times out by itself, after two terms without a winner.
-fn is_another_failure(event: &Event, oracle: &Oracle) -> bool {
+/// The candidate that times out by itself after two terms without a winner, and its new term.
+fn campaign_after_failures(event: &Event, oracle: &Oracle) -> Option<(NodeId, Term)> {
     let (EventKind::Because(Reason::ElectionTimedOut { term, .. }), Some(server)) = (&event.kind, event.server) else {
-        return false;
+        return None;
     };
     let has_failed = |ago| {
         let term = Term(term.0.saturating_sub(ago));
         oracle.has_voted(server, server, term) && !oracle.now.any(|id| oracle.has_won(id, term))
     };
     let is_ordinary = oracle.before.is_candidate(server) && !oracle.before.is_stalled(server);
-    is_ordinary && !oracle.was_timer_forced(server) && has_failed(1) && has_failed(2)
+    (is_ordinary && !oracle.was_timer_forced(server) && has_failed(1) && has_failed(2)).then_some((server, *term))
 }
 
 fn is_write_or_election(event: &Event, is_own: impl Fn(ClientId) -> bool) -> bool {
@@ -176,6 +199,10 @@ fn an_instruction_is_one_line_however_many_servers_it_names() {
         (
             "reboot everybody",
             "S1 and 4 other servers crash and restart right away.",
+        ),
+        (
+            "crash S1; reboot S2, S3",
+            "S1 crashes. S2 and S3 crash and restart right away.",
         ),
         ("pause every follower", "S2, S3, S4 and S5 are paused."),
         ("erase the disk of S2, S3", "S2 and S3 lose everything on their disks."),

@@ -21,13 +21,9 @@ impl Happening {
         }
     }
 
-    /// One line for these crashes and the `restarts` that follow at once.
-    pub fn line_of_reboot(&self, restarts: &Happening, layers: Layers) -> Text {
-        if restarts.what == What::Restarts && restarts.things.is_empty() && restarts.who == self.who {
-            words::reboots(names(&self.who))
-        } else {
-            words::and_then(self.line(layers), restarts.line(layers))
-        }
+    /// The line about crashes whose servers restart at once.
+    pub fn line_of_reboot(&self) -> Text {
+        words::reboots(names(&self.who))
     }
 
     #[allow(clippy::too_many_lines, reason = "a table with one row for each kind")]
@@ -86,12 +82,15 @@ impl Happening {
 
             What::Writes => words::writes(who, things, whom),
             What::Queues => words::queues(who, things),
-            What::ReplicatesAndCommits => words::replicates_and_commits(who, things),
-            What::WritesAndCommits => words::writes_and_commits(who, things, whom),
+            What::ReplicatesAndCommits { confirms: true } => words::replicates_and_confirms(who, things),
+            What::WritesAndCommits { confirms: true } => words::writes_and_confirms(who, things, whom),
+            What::ReplicatesAndCommits { .. } => words::replicates_and_commits(who, things),
+            What::WritesAndCommits { .. } => words::writes_and_commits(who, things, whom),
             What::Reads { is_local: false } => words::reads(who, whom, things),
             What::Reads { is_local: true } => words::reads_locally(who, whom, things),
             What::ConfirmsWrites => words::confirms_writes(who, whom, things),
             What::Answers(Answer::Right) => words::answers(who, whom, things),
+            What::Answers(Answer::ConditionFailed) => words::condition_failed(who, whom, things),
             What::Answers(Answer::Late) => words::answers_late(who, whom, things),
             What::Answers(Answer::Stale) => words::answers_stale(who, whom, things),
             What::Answers(Answer::Wrong) => words::answers_wrongly(who, whom, things),

@@ -132,7 +132,7 @@ fn never_committed(oracle: &Oracle, claim: &Claim) -> Conditions {
     vec![none_was_committed]
 }
 
-/// "{why} They were never committed, but a retry of {writes} has been."
+/// "{why} These entries were never committed, but the retry of {writes} was."
 fn committed_as_retry(oracle: &Oracle, claim: &Claim) -> Conditions {
     let mut writes = claim.list("writes").iter();
     let each_is_committed = writes.all(|write| oracle.has_committed_retry(claim.server(), write));

@@ -27,6 +27,18 @@ pub(super) const CHECKS: Table = &[
         Some(AnswerView::Written(write)) => *label::brief(&write) == thing(fact) && !oracle.now.is_down(fact.who()),
         _ => false,
     }),
+    // `facts` has made other clauses of the earlier stages.
+    ("replicates_and_confirms", |oracle, fact| {
+        let reply = oracle.received_reply().filter(|reply| reply.from == fact.who());
+        let operation = reply
+            .filter(|reply| reply.result.is_ok())
+            .and_then(|reply| oracle.before.operation(reply.client));
+        operation.is_some_and(|write| *label::brief(&label::operation(write)) == thing(fact))
+    }),
+    ("condition_failed", |oracle, fact| match answer(oracle, fact) {
+        Some(AnswerView::NotWritten(write)) => *label::brief(&write) == thing(fact),
+        _ => false,
+    }),
     ("answers", |oracle, fact| {
         answers(oracle, fact) && !oracle.now.is_down(fact.who())
     }),

@@ -66,10 +66,13 @@ fn every_line_has_a_check() {
         "is_no_leader",
         "change_is_pending",
         "first_commit_is_pending",
+        "transfer_is_pending",
+        "is_no_other_voter",
     ];
     let judged_otherwise = [
         "time_passes",
         "writes_and_commits",
+        "writes_and_confirms",
         "reboots",
         "and_then",
         "link_takes_both_ways",

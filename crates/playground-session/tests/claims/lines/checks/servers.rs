@@ -187,6 +187,13 @@ fn refuses_because(oracle: &Oracle, fact: &Claim) -> bool {
             cluster.is_joint(server) || uncommitted.any(|index| cluster.is_member_change(server, Index(index)))
         }
         "first_commit_is_pending" => cluster.awaits_first_commit(server),
+        "transfer_is_pending" => cluster.successor(server).is_some(),
+        "is_no_other_voter" => match oracle.command() {
+            Some(&(Command::TransferLeadership { to } | Command::TransferLeadershipAt { to, .. })) => {
+                to == server || !cluster.members(server).is_voter(to)
+            }
+            _ => false,
+        },
         _ => false,
     };
     refuses(oracle, fact) && is_reason_true

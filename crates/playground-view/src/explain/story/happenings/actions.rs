@@ -114,6 +114,11 @@ impl StepContext<'_> {
                     Refusal::NotLeader { .. } => Some(words::is_no_leader()),
                     Refusal::ChangeUnderWay { .. } => Some(words::change_is_pending()),
                     Refusal::NothingCommittedInTerm => Some(words::first_commit_is_pending()),
+                    Refusal::Transferring { .. } => Some(words::transfer_is_pending()),
+                    // During a change, an outgoing voter is refused too.
+                    Refusal::NotAVoter if decision.server.and_then(|id| self.joint_before(id)).is_none() => {
+                        Some(words::is_no_other_voter())
+                    }
                     _ => None,
                 };
                 What::Refuses(request, reason)
@@ -236,6 +241,7 @@ impl StepContext<'_> {
                     answer if stale => (What::Answers(Answer::Stale), answer.text()),
                     answer if is_down(self.world(), from) => (What::Answers(Answer::Late), answer.text()),
                     AnswerView::Written(write) => (What::ConfirmsWrites, request_name(&write)),
+                    AnswerView::NotWritten(write) => (What::Answers(Answer::ConditionFailed), request_name(&write)),
                     answer => (What::Answers(Answer::Right), answer.text()),
                 };
                 Happening {
