@@ -17,8 +17,7 @@ crate::texts! {
     led_by(server, term) = "{server:name} leads term {term}", "{server:name} 是任期 {term} 的 Leader";
     no_leader = "no leader", "没有 Leader";
     begins_at = "branches off at", "分岔于";
-    there(what: Text) = "its first action: {what}", "它的第一个操作：{what}";
-    here(what: Text) = "the current branch’s: {what}", "当前分支的：{what}";
+    here(what: Text) = "on the current branch instead: {what}", "当前分支则是：{what}";
     later(us, what: Text) = "{what} (at {us:s} s)", "{what}（{us:s} 秒）";
     nothing_done = "no action", "没有操作";
     switch = "Switch to it", "切换到此分支";

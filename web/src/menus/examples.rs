@@ -152,7 +152,9 @@ fn content(props: &Props, library: &Library) -> Html {
             }
             if found.is_empty() {
                 { for chapters.iter().enumerate().map(|(nth, chapter)| section(props, chapter, nth == 0)) }
-                { article_link(props, Article::Comparison) }
+                if !articles.contains(&Article::Comparison) {
+                    { article_link(props, Article::Comparison) }
+                }
             }
         </>
     }

@@ -87,7 +87,7 @@ fn other_branch(branch: &Branch, branches: &Branches, ui: &Ui) -> Html {
             <span>
                 { time::begins_at().text(locale) }{ " " }
                 <span class="when">{ controls::seconds(branch.diverges_us).text(locale) }</span>
-                { " · " }{ time::there(done).text(locale) }
+                { " · " }{ done.text(locale) }
                 if let Some(instead) = &branch.instead {
                     { " · " }{ time::here(action_text(instead)).text(locale) }
                 }
