@@ -2,7 +2,6 @@
 
 use playground_model::{Cargo, EntryState, label};
 use playground_text::{Text, picture as words};
-use raft_core::aliases::ReadIndexStarted;
 use raft_core::{Body, EntriesRejection, Index, Message, Node, Payload, Reason, Refusal, VoteDenial};
 use raft_sim::{Event, EventKind, InFlight, Operation, Packet, RetryReason, Timeline, World, kv};
 
@@ -87,7 +86,7 @@ fn checks_leadership(timeline: &Timeline, in_flight: &InFlight, message: &Messag
         Some(&event(request.reason?)?.kind)
     };
     timeline.world().config().workload.is_none()
-        && matches!(decision(), Some(EventKind::Because(ReadIndexStarted { .. })))
+        && matches!(decision(), Some(EventKind::Because(Reason::ReadIndexStarted { .. })))
 }
 
 fn raft_cargo(world: &World, message: &Message<kv::Command>) -> Option<Cargo> {

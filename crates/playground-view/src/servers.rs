@@ -92,7 +92,9 @@ fn shown_timer(world: &World, server: &raft_sim::Server, node: &Node<kv::Command
         return None;
     }
     let (kind, timer) = match node.role() {
-        CoreRole::Follower(follower) if follower.waits_to_stand => (TimerKind::ElectionDelay, follower.election_timer?),
+        CoreRole::Follower(follower) if follower.waits_to_campaign => {
+            (TimerKind::ElectionDelay, follower.election_timer?)
+        }
         CoreRole::Follower(follower) => (TimerKind::Election, follower.election_timer?),
         CoreRole::PreCandidate(candidate) => (TimerKind::Election, candidate.election_timer),
         CoreRole::Candidate(candidate) => (TimerKind::Election, candidate.election_timer),

@@ -7,7 +7,6 @@ use std::collections::HashMap;
 
 use playground_model::example::Stop;
 use playground_model::table::StepBack;
-use raft_core::aliases::NextIndexDecreased;
 use raft_core::{EntriesRejection, Instant, Reason};
 use raft_sim::{EventKind, Recording, Timeline};
 
@@ -39,7 +38,7 @@ pub(super) fn add_steps_back(recording: &Recording, stops: &mut [Stop]) {
                     last_rejected.insert((from, server), index);
                 }
             }
-            NextIndexDecreased { to, next_index } => {
+            Reason::NextIndexDecreased { to, next_index } => {
                 let rejected = last_rejected.get(&(server, to)).copied();
                 record_decrease(stop, to.0, rejected, next_index.0);
             }

@@ -228,7 +228,6 @@
 //! | `reason.rs` | [`Reason`]: why the node did something, as data |
 //! | `session.rs` | [`session`]: client sessions for the host's state machine |
 //! | `encoding.rs`, `bytes_encoding.rs` | `serde` support for types with invariants, and for bytes |
-//! | `deprecated.rs` | older names of public items |
 
 #![no_std]
 #![forbid(unsafe_code)]
@@ -241,7 +240,6 @@ extern crate std;
 mod by_node;
 #[cfg(feature = "serde")]
 mod bytes_encoding;
-mod deprecated;
 mod durability;
 mod effects;
 #[cfg(feature = "serde")]
@@ -271,8 +269,6 @@ mod time;
 struct Readme;
 
 pub use by_node::ByNode;
-#[allow(deprecated)]
-pub use deprecated::Ignorance;
 pub use effects::{Change, Effect, Input, ReadMode, Refusal};
 pub use entries::Entries;
 pub use entry::{Command, Entry, Payload, Position};
@@ -284,7 +280,7 @@ pub use node::missing_rules::MissingRules;
 pub use progress::{Progress, ProgressState};
 pub use quorum::Configuration;
 pub use random::Random;
-pub use reason::{EntriesRejection, IgnoreReason, Reason, VoteDenial, aliases};
+pub use reason::{EntriesRejection, IgnoreReason, Reason, VoteDenial};
 pub use role::{Candidate, Follower, Leader, PendingRead, PreCandidate, Role, Transfer};
 pub use rules::{Rule, Rules};
 pub use settings::{ElectionStyle, Settings, SettingsError};

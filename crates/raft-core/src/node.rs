@@ -53,7 +53,6 @@ use alloc::sync::Arc;
 use alloc::vec;
 use alloc::vec::Vec;
 
-use crate::aliases::{InvalidMessage, StaleMessage};
 use crate::durability::Durability;
 use crate::role::{Follower, Role};
 use crate::{
@@ -281,7 +280,10 @@ impl<C: Command> Node<C> {
         } else if self.reveals_own_removal(report) {
             self.handle_removal_report(now, from, term, report, effects);
         } else {
-            effects.because(Reason::Ignored { from, by: StaleMessage });
+            effects.because(Reason::Ignored {
+                from,
+                by: IgnoreReason::StaleMessage,
+            });
         }
         self.persist_changes(effects);
     }
@@ -302,7 +304,7 @@ impl<C: Command> Node<C> {
         // This reply answers a request from an earlier term, and only shows that a later term has begun (§5.1). It
         // tells the current leader nothing about reads, leases or the log.
         if *term == self.current_term() && body.carries_only_term() {
-            return Some(StaleMessage);
+            return Some(IgnoreReason::StaleMessage);
         }
 
         // With a rule switched off, servers may send messages that no correct server sends.
@@ -312,7 +314,7 @@ impl<C: Command> Node<C> {
             message.is_in_range()
         };
         if !is_valid || !term.is_plausible_in(self.current_term()) {
-            return Some(InvalidMessage);
+            return Some(IgnoreReason::InvalidMessage);
         }
 
         // A removed server cannot win an election, so its requests must not change the term.
@@ -428,7 +430,7 @@ impl<C> Node<C> {
         self.random = Random::new(0);
         let subtracted = self.durability.renumber();
         if let Role::Candidate(candidate) = &mut self.role {
-            candidate.standing = Seq(candidate.standing.0.saturating_sub(subtracted.0));
+            candidate.vote_write = Seq(candidate.vote_write.0.saturating_sub(subtracted.0));
         }
         subtracted
     }

@@ -2,7 +2,7 @@
 
 use crate::{Index, NodeId, Position, ReadId, Round, Term};
 
-/// A node's decision and the facts behind it. Later releases can add variants, so a `match` needs a wildcard arm.
+/// A node's decision and the facts behind it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Reason {
     /// The election timeout passed without a leader or an election result, so the server starts an election in a new
@@ -65,8 +65,7 @@ pub enum Reason {
         own_vote: bool,
     },
     /// The leader sent TimeoutNow, and the server started an election immediately (dissertation, §3.10).
-    #[doc(alias = "TimeoutNowReceived")]
-    ToldToStand {
+    TimeoutNowReceived {
         /// The leader.
         from: NodeId,
         /// The new term.
@@ -174,8 +173,7 @@ pub enum Reason {
         to: NodeId,
     },
     /// The successor has all entries, and the leader sent it TimeoutNow.
-    #[doc(alias = "TimeoutNowSent")]
-    TransferTold {
+    TimeoutNowSent {
         /// The successor.
         to: NodeId,
     },
@@ -192,8 +190,7 @@ pub enum Reason {
         last: Position,
     },
     /// A chunk of a snapshot arrived (§7).
-    #[doc(alias = "SnapshotChunkReceived")]
-    SnapshotGrew {
+    SnapshotChunkReceived {
         /// The leader.
         from: NodeId,
         /// How many bytes have arrived so far.
@@ -221,8 +218,7 @@ pub enum Reason {
         id: ReadId,
     },
     /// The leader started a round of heartbeats to confirm its leadership for a read (§8).
-    #[doc(alias = "ReadIndexStarted")]
-    ReadAsks {
+    ReadIndexStarted {
         /// The read's ID.
         id: ReadId,
         /// The round that a majority must answer.
@@ -261,8 +257,7 @@ pub enum Reason {
         by: EntriesRejection,
     },
     /// A follower rejected entries because its log differs, and the leader decreased its `next_index` (§5.3).
-    #[doc(alias = "NextIndexDecreased")]
-    WentBack {
+    NextIndexDecreased {
         /// The follower.
         to: NodeId,
         /// The new `next_index`.
@@ -388,8 +383,7 @@ pub enum IgnoreReason {
     /// The sender is not a member of the cluster.
     UnknownServer,
     /// No correct server sends such a message, so it is damaged or forged.
-    #[doc(alias = "InvalidMessage")]
-    NotBelievable,
+    InvalidMessage,
     /// The message is from an earlier term (§5.1).
     OldTerm {
         /// The message's term.
@@ -403,41 +397,18 @@ pub enum IgnoreReason {
     /// The leader sent TimeoutNow, but this server is not a voter.
     NotAVoter,
     /// The snapshot chunk does not follow the previous one.
-    #[doc(alias = "ChunkOutOfOrder")]
-    OutOfPlace {
+    ChunkOutOfOrder {
         /// The offset of the chunk that the server needs next.
         next_offset: u64,
     },
     /// The message answers a request that no longer matters, or tells a server to campaign when it already is.
-    #[doc(alias = "StaleMessage")]
-    NoLongerAsked,
+    StaleMessage,
     /// The sender claims to be the leader of a term that already has one. One of them was elected wrongly, and neither
     /// may overwrite the other's entries.
     SecondLeader,
     /// The request would remove committed entries.
-    #[doc(alias = "TruncatesCommitted")]
-    CutsCommitted {
+    TruncatesCommitted {
         /// The server's commit index.
         commit_index: Index,
     },
-}
-
-/// Aliases for variants of [`Reason`] and [`IgnoreReason`], with the names that the paper and other implementations
-/// use. They work in patterns and in expressions:
-///
-/// ```
-/// use raft_core::{Index, NodeId, Reason, aliases::NextIndexDecreased};
-///
-/// let reason = NextIndexDecreased { to: NodeId(2), next_index: Index(4) };
-/// assert!(matches!(reason, Reason::WentBack { .. }));
-/// ```
-pub mod aliases {
-    pub use super::IgnoreReason::{
-        CutsCommitted as TruncatesCommitted, NoLongerAsked as StaleMessage, NotBelievable as InvalidMessage,
-        OutOfPlace as ChunkOutOfOrder,
-    };
-    pub use super::Reason::{
-        ReadAsks as ReadIndexStarted, SnapshotGrew as SnapshotChunkReceived, ToldToStand as TimeoutNowReceived,
-        TransferTold as TimeoutNowSent, WentBack as NextIndexDecreased,
-    };
 }

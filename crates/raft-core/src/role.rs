@@ -30,10 +30,8 @@ pub struct Follower {
     /// Expires when the follower has not heard from a leader for too long. `None` between startup and the first call,
     /// which tells the node the time.
     pub election_timer: Option<Timer>,
-    /// Two-stage election: the follower has incremented its term, and `election_timer` holds the election delay. To
-    /// *stand* for election is to become a candidate.
-    #[doc(alias = "waits_to_campaign")]
-    pub waits_to_stand: bool,
+    /// Two-stage election: the follower has incremented its term, and `election_timer` holds the election delay.
+    pub waits_to_campaign: bool,
     /// When the follower last heard from a leader. With lease reads enabled, this is initially the startup time,
     /// because the server may have heard from a leader just before it restarted.
     pub heard: Option<Instant>,
@@ -64,10 +62,9 @@ pub struct Candidate {
     pub votes: ByNode<bool>,
     /// How many replies granted a vote, including repeated replies from the same voter.
     pub grants: u64,
-    /// The disk write with which the server *stood* for election: it holds the candidate's term and its own vote. The
-    /// candidate cannot become leader until this write is durable.
-    #[doc(alias = "vote_write")]
-    pub standing: Seq,
+    /// The disk write that holds the candidate's term and its own vote. The candidate cannot become leader until this
+    /// write is durable.
+    pub vote_write: Seq,
     /// Whether the candidate votes for itself. In a two-stage election it may already have voted for another candidate.
     pub own_vote: bool,
     /// Whether the leader started this election with TimeoutNow.
@@ -119,7 +116,6 @@ pub struct Transfer {
     pub to: NodeId,
     /// Expires when the leader abandons the transfer.
     pub timer: Timer,
-    /// Whether the leader has *told* the successor to start an election, by sending it TimeoutNow.
-    #[doc(alias = "timeout_now_sent")]
-    pub told: bool,
+    /// Whether the leader has sent TimeoutNow to the successor.
+    pub timeout_now_sent: bool,
 }

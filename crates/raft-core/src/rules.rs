@@ -34,7 +34,6 @@ macro_rules! rules {
     };
 }
 
-// Hosts may match on `Rule` without a wildcard arm, so this list cannot grow.
 rules! {
     /// Off: a server grants its vote although it has voted for another candidate. Violates Election Safety (§5.2).
     OneVotePerTerm = 0, "one-vote-per-term";

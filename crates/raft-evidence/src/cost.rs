@@ -18,7 +18,6 @@ mod usage;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raft_core::aliases::ReadIndexStarted;
 use raft_core::{Configuration, EntriesRejection, Index, Payload, Reason};
 use raft_sim::{Event, EventKind, Instant, NodeId, Packet, World};
 
@@ -88,7 +87,7 @@ impl CostChecker {
             }
             Reason::Elected { .. } => self.leaders_elected += 1,
             Reason::TransferBegan { .. } | Reason::Removed { .. } => self.handovers += 1,
-            ReadIndexStarted { .. } => self.reads += 1,
+            Reason::ReadIndexStarted { .. } => self.reads += 1,
             _ => (),
         }
     }

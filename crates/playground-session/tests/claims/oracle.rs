@@ -11,7 +11,6 @@ mod requests;
 
 use std::collections::{HashMap, HashSet};
 
-use raft_core::aliases::{ReadIndexStarted, TimeoutNowReceived};
 use raft_core::{Body, Configuration, Instant, Message, Node, NodeId, ReadId, Reason, Term};
 use raft_sim::{
     ClientId, Command, Event, EventKind, MessageId, Operation, Packet, Recording, Replayer, RetryReason, kv,
@@ -238,14 +237,14 @@ impl Oracle {
 
     fn record_decision(&mut self, server: NodeId, reason: Reason, at: Instant) {
         match reason {
-            ReadIndexStarted { id, .. } => self.read_starts.push(ReadStart { leader: server, id, at }),
+            Reason::ReadIndexStarted { id, .. } => self.read_starts.push(ReadStart { leader: server, id, at }),
             Reason::VoteGranted { to, term } => self.votes.push(Vote {
                 voter: server,
                 candidate: to,
                 term,
             }),
             Reason::ElectionTimedOut { term, .. }
-            | TimeoutNowReceived { term, .. }
+            | Reason::TimeoutNowReceived { term, .. }
             | Reason::ElectionDelayEnded { term, own_vote: true } => self.votes.push(Vote {
                 voter: server,
                 candidate: server,

@@ -6,7 +6,6 @@ use playground_session::model::Selection;
 use playground_session::model::cluster::Switch;
 use playground_session::model::network::Preset;
 use playground_session::session::{Action, Command, Session};
-use raft_core::aliases::SnapshotChunkReceived;
 use raft_core::{Change, Configuration, NodeId, Random, ReadMode, Reason, Rule};
 use raft_sim::{Event, EventKind, Links, MessageId};
 
@@ -122,7 +121,7 @@ pub(super) fn minor_events(step: &[Event]) -> Vec<Selection> {
             | Reason::MajorityMatched { .. }
             | Reason::CommitLearned { .. }
             | Reason::Ignored { .. }
-            | SnapshotChunkReceived { .. },
+            | Reason::SnapshotChunkReceived { .. },
         ) = decision.kind
         {
             let is_reply =

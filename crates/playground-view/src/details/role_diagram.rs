@@ -41,7 +41,7 @@ pub(super) fn role_diagram(timeline: &Timeline, server: &raft_sim::Server) -> Ro
 fn current_role(server: &raft_sim::Server) -> Option<RoleState> {
     match server.node().map(Node::role) {
         None => None,
-        Some(CoreRole::Follower(follower)) if follower.waits_to_stand => Some(RoleState::Waiting),
+        Some(CoreRole::Follower(follower)) if follower.waits_to_campaign => Some(RoleState::Waiting),
         Some(CoreRole::Follower(_)) => Some(RoleState::Follower),
         Some(CoreRole::PreCandidate(_)) => Some(RoleState::PreCandidate),
         Some(CoreRole::Candidate(_)) => Some(RoleState::Candidate),

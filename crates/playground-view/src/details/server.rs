@@ -209,7 +209,7 @@ fn timer_fields(server: &raft_sim::Server, now: Instant) -> FieldList {
         // As in the ring, a server that is not a voter shows no election timer.
         Some(CoreRole::Follower(_)) if !server.configuration().is_voter(server.id()) => {}
         // In a two-stage election, the same timer also holds the random delay before the follower campaigns.
-        Some(CoreRole::Follower(follower)) if follower.waits_to_stand => {
+        Some(CoreRole::Follower(follower)) if follower.waits_to_campaign => {
             add_timer(words::random_wait(), follower.election_timer);
         }
         Some(CoreRole::Follower(follower)) => add_timer(words::election_timeout(), follower.election_timer),

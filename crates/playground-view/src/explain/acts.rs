@@ -7,7 +7,6 @@
 
 use playground_model::clauses::{Act, Clause};
 use playground_model::source::{self, Source};
-use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{EntriesRejection, Reason, Rule, VoteDenial};
 use raft_sim::{Event, EventKind};
 
@@ -67,14 +66,14 @@ fn add_executed_clauses(reason: &Reason, acts: &mut Vec<Act>) {
             acts.push(executed(TimeOut));
             acts.push(executed(Campaign));
         }
-        TimeoutNowReceived { .. } => acts.push(executed(Campaign)),
+        Reason::TimeoutNowReceived { .. } => acts.push(executed(Campaign)),
         Reason::Elected { .. } => acts.push(executed(Win)),
         Reason::LeaderHeard {
             was_candidate: true, ..
         } => acts.push(executed(GiveWay)),
         Reason::HeartbeatDue => acts.push(executed(Heartbeat)),
         Reason::Appended { .. } => acts.push(executed(Append)),
-        NextIndexDecreased { .. } => acts.push(executed(GoBack)),
+        Reason::NextIndexDecreased { .. } => acts.push(executed(GoBack)),
         Reason::CommitHeld { .. } => acts.push(executed(OwnTermOnly)),
         Reason::MajorityMatched { .. } => acts.push(executed(Commit)),
         Reason::VoteGranted { .. } => {

@@ -13,9 +13,6 @@ use std::fmt;
 use playground_model::Section;
 use playground_model::rule_off::{needs_real_majority, why_without};
 use playground_text::{Lang, Text, reasons, server, story};
-use raft_core::aliases::{
-    NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, TimeoutNowReceived, TimeoutNowSent,
-};
 use raft_core::{Command, Node, NodeId, Reason, Rule};
 
 use super::refusals::ignored;
@@ -105,7 +102,7 @@ impl Decision {
                 truncated,
             } => replication::accepted(server, from, matched, appended, truncated),
             Reason::EntriesRejected { from, by } => replication::rejected(server, from, by),
-            NextIndexDecreased { to, next_index } => replication::went_back(server, to, next_index),
+            Reason::NextIndexDecreased { to, next_index } => replication::went_back(server, to, next_index),
             Reason::FollowerLostEntries { from, matched } => replication::reset_match_index(server, from, matched),
             Reason::FollowerMatched { from, matched } => replication::noted_match(server, from, matched),
             Reason::CommitHeld {
@@ -128,17 +125,17 @@ impl Decision {
             } => membership::switched(server, index, voters, learners, joint),
 
             Reason::TransferBegan { to } => transfers::began(server, to),
-            TimeoutNowSent { to } => transfers::sent_timeout_now(server, to),
-            TimeoutNowReceived { from, term } => transfers::received_timeout_now(server, from, term),
+            Reason::TimeoutNowSent { to } => transfers::sent_timeout_now(server, to),
+            Reason::TimeoutNowReceived { from, term } => transfers::received_timeout_now(server, from, term),
             Reason::TransferAbandoned { to } => transfers::abandoned(server, to),
 
             Reason::SnapshotNeeded { to, last } => snapshots::began_sending(server, to, last),
-            SnapshotChunkReceived { from, bytes, done } => snapshots::received_chunk(server, from, bytes, done),
+            Reason::SnapshotChunkReceived { from, bytes, done } => snapshots::received_chunk(server, from, bytes, done),
             Reason::SnapshotInstalled { last, kept } => snapshots::installed(server, last, kept),
             Reason::Compacted { last, first_index } => snapshots::took(server, last, first_index),
 
             Reason::ReadWaitsForCommit { .. } => reads::queued(server),
-            ReadIndexStarted { .. } => reads::began_confirming(server),
+            Reason::ReadIndexStarted { .. } => reads::began_confirming(server),
             Reason::ReadConfirmed { .. } => reads::confirmed(server),
             Reason::LeaseHolds { left_us, .. } => reads::used_lease(server, left_us),
 

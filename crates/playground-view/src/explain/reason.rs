@@ -5,9 +5,6 @@
 
 use playground_model::Section::{self, Dissertation, Paper};
 use playground_text::{Text, reasons};
-use raft_core::aliases::{
-    NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, TimeoutNowReceived, TimeoutNowSent,
-};
 use raft_core::{Body, Message, NodeId, Reason, Rule, Rules};
 use raft_sim::{Event, EventId, EventKind, Timeline, kv};
 
@@ -68,16 +65,18 @@ fn usual_sentence(reason: &Reason) -> Option<(Text, Section)> {
         Reason::EntriesAccepted { matched, .. } => (reasons::log_matches(matched.0), Paper("5.3")),
         Reason::FollowerMatched { from, matched } => (reasons::follower_acknowledged(from.0, matched.0), Paper("5.3")),
         Reason::MajorityMatched { index, .. } => (reasons::entry_committed(index.0), Paper("5.3")),
-        NextIndexDecreased { to, next_index } => (reasons::resends_from(to.0, next_index.0), Paper("5.3")),
+        Reason::NextIndexDecreased { to, next_index } => (reasons::resends_from(to.0, next_index.0), Paper("5.3")),
         Reason::ElectionTimedOut { term, .. }
         | Reason::ElectionDelayEnded { term, .. }
-        | TimeoutNowReceived { term, .. } => (reasons::is_candidate(term.0), Paper("5.2")),
+        | Reason::TimeoutNowReceived { term, .. } => (reasons::is_candidate(term.0), Paper("5.2")),
         Reason::PreVoteBegan { next_term, .. } => (reasons::asks_before_election(next_term.0), Dissertation("9.6")),
         Reason::VoteGranted { to, .. } => (reasons::vote_free(to.0), Paper("5.4.1")),
-        SnapshotChunkReceived { .. } => (reasons::next_piece(), Paper("7")),
+        Reason::SnapshotChunkReceived { .. } => (reasons::next_piece(), Paper("7")),
         Reason::SnapshotInstalled { last, .. } => (reasons::log_matches(last.index.0), Paper("7")),
-        Reason::TransferBegan { to } | TimeoutNowSent { to } => (reasons::hands_over(to.0), Dissertation("3.10")),
-        ReadIndexStarted { .. } => (reasons::read_waits(), Paper("8")),
+        Reason::TransferBegan { to } | Reason::TimeoutNowSent { to } => {
+            (reasons::hands_over(to.0), Dissertation("3.10"))
+        }
+        Reason::ReadIndexStarted { .. } => (reasons::read_waits(), Paper("8")),
         _ => return None,
     })
 }
@@ -103,8 +102,8 @@ fn assumes_disabled_rule(reason: &Reason, rules: Rules) -> bool {
         Reason::EntriesAccepted { .. } | Reason::SnapshotInstalled { .. } => !acknowledges_properly,
         Reason::ElectionTimedOut { .. }
         | Reason::ElectionDelayEnded { .. }
-        | TimeoutNowReceived { .. }
-        | ReadIndexStarted { .. } => !rules.has(Rule::Majority),
+        | Reason::TimeoutNowReceived { .. }
+        | Reason::ReadIndexStarted { .. } => !rules.has(Rule::Majority),
         Reason::ConfigurationInForce { .. } => !counts_properly || !rules.has(Rule::ConfigurationWhenAppended),
         _ => false,
     }

@@ -3,7 +3,6 @@
 
 use playground_model::Section::{self, Dissertation, Paper};
 use playground_text::{Text, messages, reasons};
-use raft_core::aliases::{ChunkOutOfOrder, InvalidMessage, StaleMessage, TruncatesCommitted};
 use raft_core::{EntriesRejection, IgnoreReason, Position, Refusal, VoteDenial};
 
 /// Why `server` denied its vote to `candidate`.
@@ -62,15 +61,15 @@ pub(crate) fn rejected(leader: u64, rejection: EntriesRejection) -> (Text, Secti
 pub(super) fn ignored(reason: IgnoreReason) -> (Text, Section) {
     match reason {
         IgnoreReason::SecondLeader => (reasons::second_leader(), Paper("5.2")),
-        TruncatesCommitted { commit_index } => (reasons::deletes_committed(commit_index.0), Paper("5.4")),
+        IgnoreReason::TruncatesCommitted { commit_index } => (reasons::deletes_committed(commit_index.0), Paper("5.4")),
         IgnoreReason::LeaderAlive { heard_us_ago } => (leader_alive(heard_us_ago), Dissertation("4.2.3")),
         IgnoreReason::NotAVoter => (reasons::not_a_voter(), Dissertation("4.2.1")),
-        ChunkOutOfOrder { next_offset } => (reasons::piece_out_of_order(next_offset), Paper("7")),
+        IgnoreReason::ChunkOutOfOrder { next_offset } => (reasons::piece_out_of_order(next_offset), Paper("7")),
         IgnoreReason::NotForMe => (reasons::for_another_server(), Paper("5.1")),
         IgnoreReason::UnknownServer => (reasons::from_no_member(), Paper("6")),
-        InvalidMessage => (reasons::invalid_message(), Paper("2")),
+        IgnoreReason::InvalidMessage => (reasons::invalid_message(), Paper("2")),
         IgnoreReason::OldTerm { theirs } => (reasons::term_is_over(theirs.0), Paper("5.1")),
-        StaleMessage => (reasons::stale_message(), Paper("5.1")),
+        IgnoreReason::StaleMessage => (reasons::stale_message(), Paper("5.1")),
     }
 }
 

@@ -25,7 +25,6 @@ mod tests;
 use std::ops::RangeInclusive;
 
 use playground_text::Text;
-use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Configuration, Index, Instant, NodeId, Reason, Rule};
 use raft_sim::{ClientId, Event, EventKind, MessageId, Operation, Serial, Timeline};
 
@@ -349,7 +348,7 @@ pub(crate) fn starts_election(event: &Event) -> bool {
         EventKind::Because(
             Reason::ElectionTimedOut { .. }
                 | Reason::ElectionDelayEnded { own_vote: true, .. }
-                | TimeoutNowReceived { .. }
+                | Reason::TimeoutNowReceived { .. }
         )
     )
 }

@@ -5,9 +5,8 @@
 //! from a majority, or steps down if that was an election timeout ago.
 
 use super::Node;
-use crate::aliases::StaleMessage;
 use crate::role::Role;
-use crate::{Command, Instant, NodeId, Reason, Round, Sink, Timer};
+use crate::{Command, IgnoreReason, Instant, NodeId, Reason, Round, Sink, Timer};
 
 /// How a follower's reply relates to the leader's heartbeat rounds.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -60,7 +59,10 @@ impl<C: Command> Node<C> {
     ) -> Response {
         // A reply from before the follower joined may acknowledge entries that it no longer has.
         if self.tracking.joined.get(from).is_some_and(|&joined| round < joined) && self.is_member(from) {
-            effects.because(Reason::Ignored { from, by: StaleMessage });
+            effects.because(Reason::Ignored {
+                from,
+                by: IgnoreReason::StaleMessage,
+            });
             return Response::Stale;
         }
         let Role::Leader(leader) = &mut self.role else {

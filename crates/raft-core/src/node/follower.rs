@@ -11,7 +11,6 @@
 use core::mem::take;
 
 use super::Node;
-use crate::aliases::TruncatesCommitted;
 use crate::role::{Follower, Role};
 use crate::{
     AppendEntries, Body, Command, Entries, EntriesRejection, Entry, IgnoreReason, Index, Instant, NodeId, Position,
@@ -189,7 +188,7 @@ impl<C: Command> Node<C> {
             *follower = Follower {
                 leader: Some(leader),
                 election_timer,
-                waits_to_stand: false,
+                waits_to_campaign: false,
                 heard: Some(now),
             };
         }
@@ -289,7 +288,7 @@ impl<C: Command> Node<C> {
         };
         if keep < protected_until && appended > 0 {
             let commit_index = self.commit_index;
-            let by = TruncatesCommitted { commit_index };
+            let by = IgnoreReason::TruncatesCommitted { commit_index };
             effects.because(Reason::Ignored { from, by });
             return None;
         }

@@ -7,7 +7,6 @@
 use alloc::vec::Vec;
 
 use super::Node;
-use crate::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceived};
 use crate::{Command, Effect, Effects, Input, Instant, Reason, Role, Rule, Rules};
 
 /// The effects of a call that are due to rules being off; see [`Node::missing_rules`].

@@ -58,7 +58,7 @@ impl<C: Command> Node<C> {
                 let expires_too_soon = timer.deadline < timer.started.after_us(stickiness_us) && !timer.is_due(now);
                 if follower.leader.is_some() && expires_too_soon {
                     *timer = new_follower_timer;
-                } else if follower.waits_to_stand {
+                } else if follower.waits_to_campaign {
                     replace_if_longer(timer, now, timeout_us_max, new_election_timer);
                 } else {
                     replace_if_longer(timer, now, timeout_us_max.max(stickiness_us), new_follower_timer);

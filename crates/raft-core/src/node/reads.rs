@@ -9,7 +9,6 @@
 //! *sent* the round.
 
 use super::Node;
-use crate::aliases::ReadIndexStarted;
 use crate::role::{Leader, PendingRead, Role};
 use crate::{Command, Effect, Instant, NodeId, ReadId, ReadMode, Reason, Refusal, Round, Rule, Sink, Timer};
 
@@ -57,7 +56,7 @@ impl<C: Command> Node<C> {
         self.expect_leader_mut()
             .reads
             .push_back(PendingRead { id, round, index });
-        effects.because(ReadIndexStarted { id, round });
+        effects.because(Reason::ReadIndexStarted { id, round });
         self.broadcast_heartbeat(now, effects);
     }
 

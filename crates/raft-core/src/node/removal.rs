@@ -15,7 +15,7 @@
 //! 4. The leader sends the missing entries, or a snapshot. The removed server's term may be higher than the leader's
 //!    by now, so it accepts committed entries from any term. That is safe because they stay committed (§5.4.3).
 //!
-//! A new variant of [`Body`] would break every host that encodes messages itself, so both messages reuse existing ones:
+//! Both messages reuse variants of [`Body`], so a host that encodes messages itself needs no extra cases:
 //!
 //! | message | sent as | why |
 //! | --- | --- | --- |

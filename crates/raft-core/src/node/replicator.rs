@@ -100,7 +100,7 @@ impl<'a, C: Command> Replicator<'a, C> {
 
     /// Whether to send a follower the commit index in a message of its own.
     fn has_commit_for(&self, peer: &Progress) -> bool {
-        self.settings.announce_commit && peer.told_commit < self.commit_index && peer.is_idle()
+        self.settings.announce_commit && peer.sent_commit < self.commit_index && peer.is_idle()
     }
 
     /// How many AppendEntries with entries may be in flight to a follower.
@@ -195,7 +195,7 @@ impl<'a, C: Command> Replicator<'a, C> {
         // If the sink drops a message without building it, the message counts as sent and lost.
         let count = count.unwrap_or_else(|| entries().len());
         peer.record_sent(Index(previous.index.0 + count as u64));
-        peer.told_commit = self.commit_index;
+        peer.sent_commit = self.commit_index;
     }
 
     /// Sends a message that promises nothing and so need not wait for a write.

@@ -12,9 +12,9 @@ use super::check_quorum::Response;
 use super::initial_members::INITIAL_SNAPSHOT;
 use super::replicator::Replicator;
 use super::tracking::ChunkStatus;
-use crate::aliases::StaleMessage;
 use crate::{
-    Body, Command, Index, InstallSnapshot, Instant, NodeId, Progress, ProgressState, Reason, Round, Sink, Snapshot,
+    Body, Command, IgnoreReason, Index, InstallSnapshot, Instant, NodeId, Progress, ProgressState, Reason, Round, Sink,
+    Snapshot,
 };
 
 impl<C: Command> Node<C> {
@@ -64,7 +64,10 @@ impl<C: Command> Node<C> {
             }
             replicator.send_snapshot_chunk(from, peer, effects);
         } else {
-            effects.because(Reason::Ignored { from, by: StaleMessage });
+            effects.because(Reason::Ignored {
+                from,
+                by: IgnoreReason::StaleMessage,
+            });
         }
     }
 

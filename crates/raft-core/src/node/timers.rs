@@ -1,8 +1,8 @@
 //! The election timer: how long a follower waits for a leader, and how long a candidate waits for votes.
 //!
 //! In the standard election, a follower waits for one random timeout. In the *two-stage election*, it first waits for a
-//! fixed heartbeat timeout, then increments its term and waits for a random *election delay*. `waits_to_stand` is true
-//! during that delay.
+//! fixed heartbeat timeout, then increments its term and waits for a random *election delay*. `waits_to_campaign` is
+//! true during that delay.
 
 use super::Node;
 use crate::role::{Candidate, Follower, PreCandidate, Role};
@@ -69,7 +69,8 @@ impl<C: Command> Node<C> {
     /// delay of the two-stage election keeps running.
     pub(super) fn reset_election_timer(&mut self, now: Instant) {
         if let Role::Follower(Follower {
-            waits_to_stand: false, ..
+            waits_to_campaign: false,
+            ..
         }) = self.role
         {
             let timer = self.new_follower_timer(now);

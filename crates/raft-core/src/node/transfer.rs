@@ -3,7 +3,6 @@
 
 use super::Node;
 use super::election::Campaign;
-use crate::aliases::{StaleMessage, TimeoutNowReceived, TimeoutNowSent};
 use crate::role::{Role, Transfer};
 use crate::{Body, Command, Effect, IgnoreReason, Instant, NodeId, Progress, Reason, Refusal, Seq, Sink, Timer};
 
@@ -20,7 +19,11 @@ impl<C: Command> Node<C> {
 
         // The leader abandons a transfer that takes longer than an election timeout.
         let timer = Timer::start(now, self.settings.election_timeout_us_max);
-        self.expect_leader_mut().transfer = Some(Transfer { to, timer, told: false });
+        self.expect_leader_mut().transfer = Some(Transfer {
+            to,
+            timer,
+            timeout_now_sent: false,
+        });
         effects.because(Reason::TransferBegan { to });
         self.replicate(to, effects);
         self.maybe_send_timeout_now(now, to, effects);
@@ -40,15 +43,15 @@ impl<C: Command> Node<C> {
         let leader = self.expect_leader_mut();
         let is_up_to_date = |peer: &Progress| peer.match_index == last_index;
         if let Some(transfer) = &mut leader.transfer
-            && (transfer.to == follower && !transfer.told)
+            && (transfer.to == follower && !transfer.timeout_now_sent)
             && leader.progress.get(follower).is_some_and(is_up_to_date)
         {
-            transfer.told = true;
+            transfer.timeout_now_sent = true;
             // Restart the timer, so that this leader accepts no proposal while the successor campaigns: the successor
             // would lack the new entry and lose the election.
             transfer.timer = Timer::start(now, election_timeout_us);
             leader.end_lease();
-            effects.because(TimeoutNowSent { to: follower });
+            effects.because(Reason::TimeoutNowSent { to: follower });
             self.send(follower, || Body::TimeoutNow, Seq::NONE, effects);
         }
     }
@@ -57,7 +60,11 @@ impl<C: Command> Node<C> {
     /// silent.
     pub(super) fn resend_timeout_now(&mut self, now: Instant, effects: &mut impl Sink<C>) {
         match self.expect_leader().transfer {
-            Some(Transfer { to, told: true, .. }) => self.send(to, || Body::TimeoutNow, Seq::NONE, effects),
+            Some(Transfer {
+                to,
+                timeout_now_sent: true,
+                ..
+            }) => self.send(to, || Body::TimeoutNow, Seq::NONE, effects),
             Some(Transfer { to, .. }) => self.maybe_send_timeout_now(now, to, effects),
             None => {}
         }
@@ -80,7 +87,7 @@ impl<C: Command> Node<C> {
         // Only the leader of this term may send TimeoutNow. A server that has just restarted may not know who that is.
         let follows_another = self.leader().is_some_and(|leader| leader != from);
         let refusal = if has_campaigned {
-            Some(StaleMessage)
+            Some(IgnoreReason::StaleMessage)
         } else if !is_voter {
             Some(IgnoreReason::NotAVoter)
         } else if follows_another && self.settings.rules.keep_messages_sound() {
@@ -95,7 +102,7 @@ impl<C: Command> Node<C> {
 
         // Increment the term even during the election delay of a two-stage election: the current term is the leader's.
         let term = self.increment_term();
-        effects.because(TimeoutNowReceived { from, term });
+        effects.because(Reason::TimeoutNowReceived { from, term });
         self.become_candidate(now, Campaign::Transfer, effects);
     }
 }

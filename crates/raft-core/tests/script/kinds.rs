@@ -2,10 +2,6 @@
 //!
 //! A reason is a node's explanation of a decision. A refusal is its answer to a request that it cannot accept.
 
-use raft_core::aliases::{
-    ChunkOutOfOrder, InvalidMessage, NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, StaleMessage,
-    TimeoutNowReceived, TimeoutNowSent, TruncatesCommitted,
-};
 use raft_core::{EntriesRejection, IgnoreReason, Reason, Refusal, VoteDenial};
 
 /// From a list of `pattern => name` pairs, defines the constant `$all` with every name, and the function `$kind_of`
@@ -51,7 +47,7 @@ kinds! {
     Reason::HeartbeatTimedOut { .. } => "HeartbeatTimedOut",
     Reason::ElectionDelayEnded { own_vote: true, .. } => "ElectionDelayEnded with the own vote",
     Reason::ElectionDelayEnded { own_vote: false, .. } => "ElectionDelayEnded without the own vote",
-    TimeoutNowReceived { .. } => "TimeoutNowReceived",
+    Reason::TimeoutNowReceived { .. } => "TimeoutNowReceived",
     Reason::VotesAskedAgain { .. } => "VotesAskedAgain",
     Reason::HigherTerm { .. } => "HigherTerm",
     Reason::VoteGranted { .. } => "VoteGranted",
@@ -74,22 +70,22 @@ kinds! {
     Reason::FollowerLostEntries { .. } => "FollowerLostEntries",
     Reason::ElectionPostponed => "ElectionPostponed",
     Reason::TransferBegan { .. } => "TransferBegan",
-    TimeoutNowSent { .. } => "TimeoutNowSent",
+    Reason::TimeoutNowSent { .. } => "TimeoutNowSent",
     Reason::TransferAbandoned { .. } => "TransferAbandoned",
     Reason::SnapshotNeeded { .. } => "SnapshotNeeded",
-    SnapshotChunkReceived { done: false, .. } => "SnapshotChunkReceived",
-    SnapshotChunkReceived { done: true, .. } => "SnapshotChunkReceived, done",
+    Reason::SnapshotChunkReceived { done: false, .. } => "SnapshotChunkReceived",
+    Reason::SnapshotChunkReceived { done: true, .. } => "SnapshotChunkReceived, done",
     Reason::SnapshotInstalled { .. } => "SnapshotInstalled",
     Reason::Compacted { .. } => "Compacted",
     Reason::ReadWaitsForCommit { .. } => "ReadWaitsForCommit",
-    ReadIndexStarted { .. } => "ReadIndexStarted",
+    Reason::ReadIndexStarted { .. } => "ReadIndexStarted",
     Reason::ReadConfirmed { .. } => "ReadConfirmed",
     Reason::LeaseHolds { .. } => "LeaseHolds",
     Reason::EntriesAccepted { .. } => "EntriesAccepted",
     Reason::EntriesRejected { by: EntriesRejection::LowerTerm { .. }, .. } => "EntriesRejected, LowerTerm",
     Reason::EntriesRejected { by: EntriesRejection::PreviousMissing { .. }, .. } => "EntriesRejected, PreviousMissing",
     Reason::EntriesRejected { by: EntriesRejection::PreviousDiffers { .. }, .. } => "EntriesRejected, PreviousDiffers",
-    NextIndexDecreased { .. } => "NextIndexDecreased",
+    Reason::NextIndexDecreased { .. } => "NextIndexDecreased",
     Reason::FollowerMatched { .. } => "FollowerMatched",
     Reason::CommitHeld { .. } => "CommitHeld",
     Reason::MajorityMatched { .. } => "MajorityMatched",
@@ -97,12 +93,12 @@ kinds! {
     Reason::Appended { .. } => "Appended",
     Reason::Ignored { by: IgnoreReason::NotForMe, .. } => "Ignored, NotForMe",
     Reason::Ignored { by: IgnoreReason::UnknownServer, .. } => "Ignored, UnknownServer",
-    Reason::Ignored { by: InvalidMessage, .. } => "Ignored, InvalidMessage",
+    Reason::Ignored { by: IgnoreReason::InvalidMessage, .. } => "Ignored, InvalidMessage",
     Reason::Ignored { by: IgnoreReason::OldTerm { .. }, .. } => "Ignored, OldTerm",
     Reason::Ignored { by: IgnoreReason::LeaderAlive { .. }, .. } => "Ignored, LeaderAlive",
     Reason::Ignored { by: IgnoreReason::NotAVoter, .. } => "Ignored, NotAVoter",
-    Reason::Ignored { by: ChunkOutOfOrder { .. }, .. } => "Ignored, ChunkOutOfOrder",
-    Reason::Ignored { by: StaleMessage, .. } => "Ignored, StaleMessage",
+    Reason::Ignored { by: IgnoreReason::ChunkOutOfOrder { .. }, .. } => "Ignored, ChunkOutOfOrder",
+    Reason::Ignored { by: IgnoreReason::StaleMessage, .. } => "Ignored, StaleMessage",
     Reason::Ignored { by: IgnoreReason::SecondLeader, .. } => "Ignored, SecondLeader",
-    Reason::Ignored { by: TruncatesCommitted { .. }, .. } => "Ignored, TruncatesCommitted",
+    Reason::Ignored { by: IgnoreReason::TruncatesCommitted { .. }, .. } => "Ignored, TruncatesCommitted",
 }

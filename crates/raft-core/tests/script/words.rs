@@ -23,28 +23,9 @@ impl fmt::Display for S {
 
 /// `* S1 VoteGranted { to: S2, term: 3 }`, followed by the switched-off rule that affected the decision, if any.
 pub(crate) fn decision(id: NodeId, reason: &Reason, switched_off_rule: Option<Rule>) -> String {
-    let reason = with_aliases(&without_newtypes(&format!("{reason:?}")));
+    let reason = without_newtypes(&format!("{reason:?}"));
     let without = switched_off_rule.map_or(String::new(), |rule| format!(" without {}", rule.id()));
     format!("* {} {reason}{without}", S(id))
-}
-
-/// The variants that have a clearer name in [`raft_core::aliases`], each with that name.
-const ALIASES: &[(&str, &str)] = &[
-    ("CutsCommitted", "TruncatesCommitted"),
-    ("NoLongerAsked", "StaleMessage"),
-    ("NotBelievable", "InvalidMessage"),
-    ("OutOfPlace", "ChunkOutOfOrder"),
-    ("ReadAsks", "ReadIndexStarted"),
-    ("SnapshotGrew", "SnapshotChunkReceived"),
-    ("ToldToStand", "TimeoutNowReceived"),
-    ("TransferTold", "TimeoutNowSent"),
-    ("WentBack", "NextIndexDecreased"),
-];
-
-/// Replaces the variants in `Debug` output with their aliases, which are the names that the core's source uses.
-fn with_aliases(debug: &str) -> String {
-    let replace = |text: String, (variant, alias): &(&str, &str)| text.replace(variant, alias);
-    ALIASES.iter().fold(debug.to_owned(), replace)
 }
 
 /// Shortens `Term(3)` to `3` and `NodeId(2)` to `S2` in `Debug` output.

@@ -3,7 +3,6 @@
 //! Events are reported in the middle of a step, when the world cannot be inspected. The checker therefore keeps them as
 //! signals, and judges them after the step.
 
-use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Reason, Settings, Term};
 use raft_sim::{Command, Event, EventKind, NodeId};
 
@@ -60,7 +59,7 @@ impl Signal {
                 },
                 Reason::HigherTerm { mine, theirs, .. } => Signal::HigherTerm { server, mine, theirs },
                 Reason::Removed { .. } => Signal::LeaderRemoved,
-                TimeoutNowReceived { term, .. } => Signal::TimeoutNowReceived(server, term),
+                Reason::TimeoutNowReceived { term, .. } => Signal::TimeoutNowReceived(server, term),
                 Reason::TransferBegan { to } => Signal::TransferBegan(to),
                 Reason::TransferAbandoned { to } => Signal::TransferAbandoned(to),
                 _ => return None,

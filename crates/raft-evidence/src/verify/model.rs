@@ -165,7 +165,7 @@ impl ClusterModel {
             Role::Leader(_) => state.used.heartbeats < self.bound.heartbeats,
             _ if node.id().0 > self.bound.campaigners => false,
             // The delay of a two-stage election belongs to a timeout that has already been counted.
-            Role::Follower(follower) if follower.waits_to_stand => true,
+            Role::Follower(follower) if follower.waits_to_campaign => true,
             _ => state.used.timeouts < self.bound.timeouts,
         }
     }

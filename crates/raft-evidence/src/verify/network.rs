@@ -66,7 +66,7 @@ impl Envelope {
                 is_old || self.acknowledged.is_some_and(|ack| ack.is_superseded(leader))
             }
             // In a two-stage election, a follower increments its term first and campaigns in it after a delay.
-            (Kind::VoteReply, Role::Follower(follower)) if follower.waits_to_stand => is_old,
+            (Kind::VoteReply, Role::Follower(follower)) if follower.waits_to_campaign => is_old,
             // The receiver's role has no use for the reply.
             (Kind::VoteReply | Kind::LeaderReply, _) => is_old || is_current_and_durable,
         }

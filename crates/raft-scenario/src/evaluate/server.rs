@@ -56,7 +56,7 @@ impl ServerState {
             Self::FollowsInTerm(who, term) => {
                 in_term(&Some(*term)) && Self::Follows(who.clone()).evaluate(id, polarity, context)?
             }
-            Self::Waits => matches!(role, Some(Role::Follower(follower)) if follower.waits_to_stand),
+            Self::Waits => matches!(role, Some(Role::Follower(follower)) if follower.waits_to_campaign),
             Self::IsDown => server?.node().is_none(),
             Self::IsUp => node.is_some(),
             Self::IsPaused => server?.is_paused(),

@@ -8,7 +8,6 @@
 //! latest request and answer, and where writes are in the logs. *Work* measures the cost of all this in a way that is
 //! the same on every machine. An *epoch* is a section of the history; see the parent module.
 
-use raft_core::aliases::TimeoutNowReceived;
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Body, EntriesRejection, Index, NodeId, Payload, Reason, Refusal, VoteDenial};
 
@@ -181,7 +180,7 @@ impl EventTally {
                 (ServerEvent::Denied(None), Some(to))
             }
             Reason::ElectionDelayEnded { own_vote: false, .. } => (ServerEvent::BecameCandidate, None),
-            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | TimeoutNowReceived { .. } => {
+            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | Reason::TimeoutNowReceived { .. } => {
                 self.latest.self_voters.extend(on);
                 (ServerEvent::BecameCandidate, None)
             }

@@ -1,12 +1,8 @@
 //! How the reasons that nodes give for their decisions enter the trace hash, the fingerprint of a history.
 //!
 //! Each row hashes a variant as its number followed by the listed fields. Links contain the hash, so existing rows
-//! never change. The imported aliases are the preferred names of some variants.
+//! never change.
 
-use raft_core::aliases::{
-    ChunkOutOfOrder, InvalidMessage, NextIndexDecreased, ReadIndexStarted, SnapshotChunkReceived, StaleMessage,
-    TimeoutNowReceived, TimeoutNowSent, TruncatesCommitted,
-};
 use raft_core::{EntriesRejection, IgnoreReason, Reason, Refusal, VoteDenial};
 
 use super::table::variants;

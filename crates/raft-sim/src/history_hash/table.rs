@@ -35,10 +35,8 @@ macro_rules! variants {
     )*}) => {
         impl $crate::history_hash::table::Hashed for $type $(<$argument>)? {
             fn add_to(&self, hash: &mut $crate::history_hash::TraceHash) {
-                // A row can also name its variant by an alias that the table's module imports.
-                use $type::*;
                 match self {$(
-                    $variant $(($inner))? $({ $($field,)* $($($omitted: _,)*)? })? => {
+                    $type::$variant $(($inner))? $({ $($field,)* $($($omitted: _,)*)? })? => {
                         hash.word($number);
                         $($crate::history_hash::table::field!(hash, $inner);)?
                         $($($crate::history_hash::table::field!(hash, $field $(, $default)?);)*)?

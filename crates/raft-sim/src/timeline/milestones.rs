@@ -1,6 +1,5 @@
 //! Milestones: the few events that summarize a history. Unlike other events, they are kept for the whole history.
 
-use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Index, NodeId, Reason, Term};
 
 use crate::{Event, EventId, EventKind, Moment};
@@ -61,7 +60,7 @@ impl Milestone {
                 Reason::PreVoteBegan { next_term, .. } => MilestoneKind::BeganPreVote(next_term),
                 Reason::ElectionTimedOut { term, .. }
                 | Reason::ElectionDelayEnded { term, .. }
-                | TimeoutNowReceived { term, .. } => MilestoneKind::BecameCandidate(term),
+                | Reason::TimeoutNowReceived { term, .. } => MilestoneKind::BecameCandidate(term),
                 Reason::HeartbeatTimedOut { term, .. } | Reason::QuorumLost { term } | Reason::Removed { term, .. } => {
                     MilestoneKind::BecameFollower(term)
                 }

@@ -136,7 +136,7 @@ impl World {
     /// Whether a follower is in the random wait of a two-stage election.
     #[must_use]
     pub fn waits_to_campaign(&self, server: NodeId) -> bool {
-        matches!(self.node_of(server).map(Node::role), Some(Role::Follower(follower)) if follower.waits_to_stand)
+        matches!(self.node_of(server).map(Node::role), Some(Role::Follower(follower)) if follower.waits_to_campaign)
     }
 
     /// The length of a follower's election timer, in microseconds.

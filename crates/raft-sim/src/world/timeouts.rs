@@ -40,7 +40,7 @@ impl World {
         }
 
         let has_election_timer = match running.node.role() {
-            Role::Follower(follower) => follower.election_timer.is_some() && !follower.waits_to_stand,
+            Role::Follower(follower) => follower.election_timer.is_some() && !follower.waits_to_campaign,
             Role::PreCandidate(_) | Role::Candidate(_) => true,
             Role::Leader(_) => false,
         };

@@ -9,7 +9,6 @@ use std::ops::Range;
 use playground_session::model::example::Example;
 use playground_session::model::{AnswerView, label, prose};
 use playground_text::{Lang, Text};
-use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{NodeId, Reason, Refusal, Term};
 use raft_sim::{ClientId, Command, Event, EventKind, Moment, Operation, Recording, RetryReason, Serial};
 
@@ -128,7 +127,7 @@ fn outcome(
             ("the refusal of an operator", OPERATOR_REFUSALS)
         }
         EventKind::Because(Reason::TransferAbandoned { .. }) => ("an abandoned transfer", &["abandons_transfer"]),
-        EventKind::Because(TimeoutNowReceived { .. }) => ("a completed transfer", TAKEOVERS),
+        EventKind::Because(Reason::TimeoutNowReceived { .. }) => ("a completed transfer", TAKEOVERS),
         _ => return None,
     })
 }

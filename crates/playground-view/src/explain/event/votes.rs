@@ -1,7 +1,6 @@
 //! Finds the event or message to show when the user selects one of a candidate's votes, counted or still missing.
 
 use playground_model::Selection;
-use raft_core::aliases::TimeoutNowReceived;
 use raft_core::{Body, NodeId, Reason};
 use raft_sim::{Event, EventKind, Timeline};
 
@@ -67,7 +66,7 @@ fn begins_campaign(reason: &Reason) -> bool {
         reason,
         Reason::ElectionTimedOut { .. }
             | Reason::ElectionDelayEnded { .. }
-            | TimeoutNowReceived { .. }
+            | Reason::TimeoutNowReceived { .. }
             | Reason::PreVoteBegan { .. }
     )
 }

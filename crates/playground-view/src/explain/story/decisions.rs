@@ -11,7 +11,6 @@ use playground_model::Section::{Dissertation, Paper};
 use playground_model::StoryKind::{Consequence, Elected, LostElection, MinorNews, Notable, StartedElection};
 use playground_model::{Actor, Role, Story};
 use playground_text::{Text, reasons, story};
-use raft_core::aliases::{InvalidMessage, ReadIndexStarted, SnapshotChunkReceived, StaleMessage, TimeoutNowReceived};
 use raft_core::{EntriesRejection, IgnoreReason, Index, NodeId, Reason, Term, VoteDenial};
 use raft_sim::{Event, EventKind, Server};
 
@@ -71,7 +70,7 @@ impl StepContext<'_> {
                 };
                 self.with_forced_timeout(server, line).of_kind(StartedElection)
             }
-            TimeoutNowReceived { .. } => line.of_kind(StartedElection),
+            Reason::TimeoutNowReceived { .. } => line.of_kind(StartedElection),
             Reason::VotesAskedAgain { .. } => {
                 let what = match self.role_before(server) {
                     Role::PreCandidate => story::requested_pre_votes_again(server.0, self.sent_to(server)),
@@ -131,7 +130,7 @@ impl StepContext<'_> {
             Reason::CommitLearned { from, .. } => self.commit_learned_line(server, from, line)?,
             Reason::Appended { index, .. } => self.appended_line(server, index, line)?,
             Reason::ConfigurationInForce { index, voters: 1.., .. } => self.configuration_line(server, index, line),
-            ReadIndexStarted { .. } if self.is_sole_voter(server) => line.because(reasons::sole_voter()),
+            Reason::ReadIndexStarted { .. } if self.is_sole_voter(server) => line.because(reasons::sole_voter()),
             Reason::Compacted { .. } | Reason::SnapshotInstalled { .. } => line.of_kind(MinorNews),
             _ => line,
         })
@@ -203,7 +202,7 @@ fn is_routine(reason: &Reason) -> bool {
     match *reason {
         Reason::VoteCounted { .. }
         | Reason::PreVoteCounted { .. }
-        | SnapshotChunkReceived { .. }
+        | Reason::SnapshotChunkReceived { .. }
         | Reason::HeartbeatDue
         | Reason::FollowerMatched { .. } => true,
         // These reasons appear in the line about the read's answer.
@@ -215,8 +214,8 @@ fn is_routine(reason: &Reason) -> bool {
             IgnoreReason::NotForMe
                 | IgnoreReason::UnknownServer
                 | IgnoreReason::OldTerm { .. }
-                | InvalidMessage
-                | StaleMessage
+                | IgnoreReason::InvalidMessage
+                | IgnoreReason::StaleMessage
         ),
         _ => false,
     }

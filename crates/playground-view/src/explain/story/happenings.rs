@@ -6,7 +6,6 @@ mod decisions;
 
 use playground_model::{Actor, Target, label};
 use playground_text::{Text, story};
-use raft_core::aliases::{NextIndexDecreased, TimeoutNowReceived};
 use raft_core::{Index, NodeId, Payload, Reason, Rule};
 use raft_sim::{Command, Event, EventKind, Fact, MessageId, Property, PropertyKind, Server, Violation};
 
@@ -125,7 +124,7 @@ impl StepContext<'_> {
                 server.is_some_and(|server| matched <= self.world().stored_index(server))
             }
             // The hint has not raised the follower's matchIndex.
-            EventKind::Because(NextIndexDecreased { to, .. }) => event.server.is_none_or(|leader| {
+            EventKind::Because(Reason::NextIndexDecreased { to, .. }) => event.server.is_none_or(|leader| {
                 let progress = self
                     .world()
                     .node_of(leader)
@@ -147,7 +146,7 @@ impl StepContext<'_> {
                 Some((event.server?, rule))
             })?;
         let deeds = self.reasons(server).filter_map(|reason| match reason {
-            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | TimeoutNowReceived { .. } => {
+            Reason::ElectionTimedOut { .. } | Reason::ElectionDelayEnded { .. } | Reason::TimeoutNowReceived { .. } => {
                 Some(Deed::Campaigns)
             }
             Reason::Elected { .. } => Some(Deed::Wins),

@@ -6,7 +6,6 @@ mod decisions;
 mod network;
 
 use playground_text::Lang;
-use raft_core::aliases::{ReadIndexStarted, SnapshotChunkReceived, TimeoutNowSent};
 use raft_core::{Index, Position, ReadId, ReadMode, Round, Term};
 use raft_sim::{Command, Config, DiskConfig, EventId, Links, Packet, Timeline, kv};
 

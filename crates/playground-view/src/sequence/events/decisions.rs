@@ -10,7 +10,6 @@
 use playground_model::sequence::Badge;
 use playground_model::{Layer, Layers, Role};
 use playground_text::{Text, sequence as words, story};
-use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted};
 use raft_core::{EntriesRejection, IgnoreReason, Index, Payload, Reason};
 use raft_sim::{Server, World};
 
@@ -85,7 +84,7 @@ impl Listener {
             Reason::EntriesAccepted { appended: 1.., .. } | Reason::FollowerLostEntries { .. } => {
                 self.recorder.arrival_matters(id);
             }
-            NextIndexDecreased { to, next_index } => {
+            Reason::NextIndexDecreased { to, next_index } => {
                 self.add_fact(id, words::next_index(to.0, next_index.0), Layer::Progress);
             }
 
@@ -117,7 +116,7 @@ impl Listener {
             Reason::LeaseHolds { .. } if !has_workload => {
                 self.add_fact(id, words::lease_holds(), Layer::Requests);
             }
-            ReadIndexStarted { .. } if !has_workload => self.read_step = Some(step),
+            Reason::ReadIndexStarted { .. } if !has_workload => self.read_step = Some(step),
             Reason::ReadConfirmed { .. } if !has_workload => {
                 self.add_fact(id, words::confirmed(), Layer::Heartbeats);
             }

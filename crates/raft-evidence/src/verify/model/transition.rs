@@ -196,7 +196,7 @@ fn used_after(state: &ClusterState, action: Transition, before: &Node<u64>) -> B
     match (action, before.role()) {
         (Transition::Timer(_), Role::Leader(_)) => used.heartbeats += 1,
         // In a two-stage election, a follower times out and then waits before it campaigns. That counts only once.
-        (Transition::Timer(_), Role::Follower(follower)) if follower.waits_to_stand => {}
+        (Transition::Timer(_), Role::Follower(follower)) if follower.waits_to_campaign => {}
         (Transition::Timer(_), _) => used.timeouts += 1,
         (Transition::Compact(_), _) => used.compactions += 1,
         (Transition::Request(_), _) => used.requests += 1,

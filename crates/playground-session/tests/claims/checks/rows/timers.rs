@@ -29,7 +29,7 @@ pub(crate) const CHECKS: Table = &[
 /// "election timeout"
 fn election_timeout_row(oracle: &Oracle, row: &Claim) -> Conditions {
     shows_timer(oracle, row, |role| match role {
-        Role::Follower(follower) if !follower.waits_to_stand => follower.election_timer,
+        Role::Follower(follower) if !follower.waits_to_campaign => follower.election_timer,
         Role::PreCandidate(candidate) => Some(candidate.election_timer),
         Role::Candidate(candidate) => Some(candidate.election_timer),
         _ => None,
@@ -41,7 +41,7 @@ fn election_timeout_row(oracle: &Oracle, row: &Claim) -> Conditions {
 /// In a two-stage election, a follower's election timer also times its wait before it campaigns.
 fn random_wait_row(oracle: &Oracle, row: &Claim) -> Conditions {
     shows_timer(oracle, row, |role| match role {
-        Role::Follower(follower) if follower.waits_to_stand => follower.election_timer,
+        Role::Follower(follower) if follower.waits_to_campaign => follower.election_timer,
         _ => None,
     })
 }

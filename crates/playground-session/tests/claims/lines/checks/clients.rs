@@ -1,7 +1,6 @@
 //! The lines about requests and answers.
 
 use playground_session::model::{AnswerView, label};
-use raft_core::aliases::ReadIndexStarted;
 use raft_core::{ReadMode, Reason, Refusal};
 use raft_sim::{EventKind, Operation, Packet, Property, RetryReason, kv};
 
@@ -74,7 +73,8 @@ pub(super) const CHECKS: Table = &[
         request(oracle, fact).is_some() && attempt.is_some_and(|attempt| attempt.refusal.is_none())
     }),
     ("checks_leadership", |oracle, fact| {
-        oracle.now.leads(fact.who()) && oracle.decides(fact.who(), |reason| matches!(reason, ReadIndexStarted { .. }))
+        oracle.now.leads(fact.who())
+            && oracle.decides(fact.who(), |reason| matches!(reason, Reason::ReadIndexStarted { .. }))
     }),
     ("holds_read", |oracle, fact| {
         let arrives = oracle.has_event(fact.who(), |kind| matches!(kind, EventKind::RequestDelivered { .. }));

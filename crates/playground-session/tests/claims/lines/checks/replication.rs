@@ -2,7 +2,6 @@
 
 use playground_session::model::label;
 use playground_text::{Lang, story};
-use raft_core::aliases::NextIndexDecreased;
 use raft_core::{Body, Index, Log, NodeId, Payload, Position, Reason};
 use raft_sim::{EventKind, kv};
 
@@ -233,7 +232,7 @@ fn rejects_previous(oracle: &Oracle, fact: &Claim) -> bool {
 }
 
 pub(super) fn goes_back(oracle: &Oracle, fact: &Claim) -> bool {
-    oracle.decides(fact.who(), |reason| matches!(reason, NextIndexDecreased { .. }))
+    oracle.decides(fact.who(), |reason| matches!(reason, Reason::NextIndexDecreased { .. }))
 }
 
 /// A write that is named by its value must be committed for the first time.

@@ -3,7 +3,6 @@
 use std::cmp::Ordering;
 
 use playground_session::model::property;
-use raft_core::aliases::ReadIndexStarted;
 use raft_core::{Body, Index, NodeId, Payload, Position, Reason, Rule};
 use raft_sim::EventKind;
 
@@ -166,7 +165,7 @@ pub(super) const MISDEEDS: Table = &[
         is_off(oracle, Rule::ConfirmLeadershipForReads) && serves_read(oracle, fact)
     }),
     ("reads_early", |oracle, fact| {
-        let reads = |reason: &Reason| matches!(reason, ReadIndexStarted { .. } | Reason::LeaseHolds { .. });
+        let reads = |reason: &Reason| matches!(reason, Reason::ReadIndexStarted { .. } | Reason::LeaseHolds { .. });
         oracle.before.awaits_first_commit(fact.who()) && oracle.decides(fact.who(), reads)
     }),
     ("trusts_lease", |oracle, fact| {

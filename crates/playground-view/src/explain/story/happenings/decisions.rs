@@ -2,7 +2,6 @@
 
 use playground_model::{Actor, Role, Target, label};
 use playground_text::{Text, beats as words, story};
-use raft_core::aliases::{NextIndexDecreased, ReadIndexStarted, TimeoutNowReceived};
 use raft_core::{
     Body, Configuration, EntriesRejection, IgnoreReason, Index, NodeId, Payload, Reason, Rule, Term, VoteDenial,
 };
@@ -58,7 +57,7 @@ impl StepContext<'_> {
                 _ => campaigns(term, Prelude::Timeout),
             },
             Reason::ElectionDelayEnded { term, .. } => campaigns(term, Prelude::Wait),
-            TimeoutNowReceived { term, .. } => campaigns(term, Prelude::Transfer),
+            Reason::TimeoutNowReceived { term, .. } => campaigns(term, Prelude::Transfer),
             Reason::PreVoteBegan { .. } if !self.is_sole_voter(server) => (What::AsksForPreVotes, None),
             Reason::HeartbeatTimedOut { term, .. } => (What::WaitsToCampaign { term: term.0 }, None),
             Reason::ElectionPostponed => (What::CannotCampaign, None),
@@ -292,13 +291,13 @@ impl StepContext<'_> {
                 };
                 (what, Some(from))
             }
-            NextIndexDecreased { to, next_index } => (What::GoesBack { index: next_index.0 }, Some(to)),
+            Reason::NextIndexDecreased { to, next_index } => (What::GoesBack { index: next_index.0 }, Some(to)),
             Reason::Ignored {
                 by: IgnoreReason::OldTerm { theirs },
                 ..
             } => (What::IgnoresOldMessage { term: theirs.0 }, None),
 
-            ReadIndexStarted { .. } => (What::ChecksLeadership, None),
+            Reason::ReadIndexStarted { .. } => (What::ChecksLeadership, None),
             Reason::ReadWaitsForCommit { .. } => (What::HoldsRead, None),
             Reason::LeaseHolds { .. } => (What::UsesLease, None),
 

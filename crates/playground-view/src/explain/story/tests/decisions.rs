@@ -13,7 +13,7 @@ fn a_transfer_is_in_the_story() {
          leader rejects writes. / dissertation §3.10",
     );
     assert_line(
-        TimeoutNowSent { to: OTHER },
+        Reason::TimeoutNowSent { to: OTHER },
         "S1 told S2 to start an election now / S2 has acknowledged the whole log, so the leader considers \
          it up to date. / \
          dissertation §3.10",
@@ -26,7 +26,7 @@ fn a_transfer_is_in_the_story() {
     let from = OTHER;
     let term = Term(4);
     assert_line(
-        TimeoutNowReceived { from, term },
+        Reason::TimeoutNowReceived { from, term },
         "S1 became a candidate in term 4 and voted for itself / S2 is transferring leadership to it, so it does not \
          have to wait for a timeout. / dissertation §3.10",
     );
@@ -100,7 +100,7 @@ fn snapshots_are_in_the_story_but_not_their_pieces() {
          the leader’s snapshot. / §7",
     );
     assert_line(
-        SnapshotChunkReceived {
+        Reason::SnapshotChunkReceived {
             from: OTHER,
             bytes: 100,
             done: false,
@@ -139,7 +139,7 @@ fn reads_that_have_to_wait_are_in_the_story() {
          are committed. / §8",
     );
     assert_line(
-        ReadIndexStarted { id: READ, round },
+        Reason::ReadIndexStarted { id: READ, round },
         "S1 began to confirm its leadership before answering a read / The others may have elected a new \
          leader without its knowledge, so it first checks that it is still the leader. / §8",
     );
