@@ -350,7 +350,7 @@ fn other_kinds_of_logs_get_a_next_step() {
 #[test]
 fn a_valid_trace_gets_no_hint_despite_a_line_from_another_kind_of_log() {
     let trace = "etcdserver: starting\n{\"t\":1,\"server\":\"S1\",\"term\":1}";
-    let hint = raft_trace_check::read_with_hint(trace.as_bytes()).unwrap().1;
+    let hint = raft_trace_check::read(trace.as_bytes()).unwrap().hint;
     assert!(hint.is_none());
 }
 

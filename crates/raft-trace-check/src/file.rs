@@ -2,8 +2,6 @@
 
 use std::io::{self, Read};
 
-use playground_text::Text;
-
 use crate::limits::Limits;
 use crate::reader::{Reader, Trace};
 
@@ -13,16 +11,7 @@ use crate::reader::{Reader, Trace};
 ///
 /// Fails if reading the input fails, or with [`io::ErrorKind::FileTooLarge`] if it exceeds a limit in `docs/traces.md`.
 /// A truncated gzip file is not an error: it is read as far as it goes.
-pub fn read(input: impl Read) -> io::Result<Trace> {
-    read_with_hint(input).map(|(trace, _)| trace)
-}
-
-/// Like [`read()`], but also returns the [hint](crate::Loading::hint) for a file that is another kind of log.
-///
-/// # Errors
-///
-/// Fails in the same cases as [`read()`].
-pub fn read_with_hint(mut input: impl Read) -> io::Result<(Trace, Option<Text>)> {
+pub fn read(mut input: impl Read) -> io::Result<Trace> {
     let mut reader = Reader::with_limits(Limits::STANDARD);
     let mut piece = vec![0; 1 << 16];
     while reader.too_large().is_none() {
@@ -38,6 +27,5 @@ pub fn read_with_hint(mut input: impl Read) -> io::Result<(Trace, Option<Text>)>
     if let Some(why) = loading.too_large() {
         return Err(io::Error::new(io::ErrorKind::FileTooLarge, why));
     }
-    let hint = loading.hint();
-    Ok((loading.finish(), hint))
+    Ok(loading.finish())
 }

@@ -55,7 +55,7 @@ pub use bug::Cause;
 pub use check::{Checker, check, verdict};
 pub use diagnosis::{Diagnosis, diagnose};
 pub use doubt::Doubt;
-pub use file::{read, read_with_hint};
+pub use file::read;
 pub use history::{
     Change, Entry, Event, Flight, History, LogChange, Members, Message, MessageId, MessageKind, Role, Server, ServerId,
     State, Vote,

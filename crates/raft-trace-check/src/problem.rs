@@ -57,17 +57,6 @@ pub struct Skipped {
     pub lines: Vec<u32>,
 }
 
-impl Skipped {
-    /// Whether the whole line was left out, not only a part of it.
-    #[must_use]
-    pub fn is_whole_line(&self) -> bool {
-        !matches!(
-            self.problem,
-            Problem::UnknownField(_) | Problem::WrongValue(_) | Problem::OtherUnit(_) | Problem::NotUtf8
-        )
-    }
-}
-
 /// Records a problem in a line. Beyond [`PROBLEMS_MAX`] kinds, new problems with field names are merged.
 pub(crate) fn record(known: &mut Vec<Skipped>, problem: Problem, line: u32) {
     let is_new = known.iter().all(|skipped| skipped.problem != problem);

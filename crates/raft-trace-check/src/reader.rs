@@ -37,6 +37,8 @@ pub struct Trace {
     pub first_unread_line: Option<u32>,
     /// How many lines the file has.
     pub lines: u32,
+    /// If the file has no events because it is another well-known kind of log: a sentence that says what to do instead.
+    pub hint: Option<Text>,
 }
 
 /// One run of a cluster: a test, for example.
@@ -170,12 +172,12 @@ impl Reader {
             statements,
             marks: self.objects.marks,
             unbuilt_runs,
-            other_log,
             trace: Trace {
                 runs: Vec::new(),
                 skipped,
                 first_unread_line: self.objects.first_unread_line,
                 lines: self.lines.count,
+                hint: other_log.map(OtherLog::hint),
             },
             limits: self.limits,
             ..Loading::empty()
@@ -214,7 +216,6 @@ pub struct Loading {
     current: Option<(Run, Builder)>,
     /// How many events have been built, in all runs.
     events_built: usize,
-    other_log: Option<OtherLog>,
     trace: Trace,
     limits: Limits,
     /// The memory of the complete runs.
@@ -230,7 +231,6 @@ impl Loading {
             unbuilt_runs: Vec::new(),
             current: None,
             events_built: 0,
-            other_log: None,
             trace: Trace::default(),
             limits: Limits::default(),
             built_bytes: 0,
@@ -292,12 +292,6 @@ impl Loading {
     #[must_use]
     pub fn progress(&self) -> (usize, usize) {
         (self.events_built, self.statements.records.len())
-    }
-
-    /// If the file has no events because it is another well-known kind of log: a sentence that says what to do instead.
-    #[must_use]
-    pub fn hint(&self) -> Option<Text> {
-        self.other_log.map(OtherLog::hint)
     }
 
     /// The limit that the file exceeds, as far as it has been built.

@@ -133,8 +133,8 @@ fn open(file: &Path) -> io::Result<Box<dyn Read>> {
 
 /// Reads a trace. If the input is another kind of log, says what to do with it.
 fn read(input: impl Read) -> io::Result<Trace> {
-    let (trace, hint) = raft_trace::read_with_hint(input)?;
-    if let Some(hint) = hint {
+    let trace = raft_trace::read(input)?;
+    if let Some(hint) = &trace.hint {
         note(&hint.text(language::current()));
     }
     Ok(trace)

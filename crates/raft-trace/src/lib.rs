@@ -9,8 +9,6 @@
 //!
 //! To test a server in virtual time instead, see the `run` module, which is not available on WebAssembly.
 
-#[doc(hidden)]
-pub mod language;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod run;
 
@@ -19,7 +17,8 @@ pub use raft_trace_check::link;
 pub use raft_trace_check::{
     Cause, Change, Checker, Diagnosis, Doubt, Entry, EntryId, Event, Fact, Flight, Guarantee, History, Loading, Log,
     LogChange, Members, Message, MessageId, MessageKind, Mistake, Problem, Reader, Role, Run, Server, ServerId,
-    Skipped, State, Step, Trace, Verdict, Violation, Vote, check, describe, diagnose, first_mistake, read,
-    read_with_hint, verdict,
+    Skipped, State, Step, Trace, Verdict, Violation, Vote, check, describe, diagnose, first_mistake, read, verdict,
 };
 pub use raft_trace_report::{Report, report};
+#[doc(hidden)]
+pub use raft_trace_text::language;

@@ -12,7 +12,6 @@ mod helpers;
 mod limits;
 mod links;
 mod log_mistakes;
-mod public_paths;
 mod recorded;
 mod round_trip;
 mod run;

@@ -124,13 +124,13 @@ impl Opening {
             return OpeningPhase::Refused(why);
         }
 
-        self.hint = loading.hint();
         let (_, events) = loading.progress();
         if events <= LINKED_EVENTS_MAX {
             self.text_for_link = loading.rewrite(LINKED_BYTES_MAX);
         }
         let trace = loading.finish();
         self.skipped = trace.skipped;
+        self.hint = trace.hint;
         let mut waiting = trace.runs;
         waiting.reverse();
         OpeningPhase::Checking(Checks {
