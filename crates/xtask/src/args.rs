@@ -99,16 +99,9 @@ fn serve() -> Command {
         .about("Build the page and serve it on 127.0.0.1")
         .arg(port("Port to serve on [default: 8080, or the next free port]"))
         .arg(switch(
-            "quick",
-            "Build quickly, at the cost of a larger, slower page [default]",
+            "optimised",
+            "Build the optimized page that visitors get; takes several minutes",
         ))
-        .arg(
-            switch(
-                "optimised",
-                "Build the optimized page that visitors get; takes several minutes",
-            )
-            .conflicts_with("quick"),
-        )
 }
 
 fn test() -> Command {
