@@ -22,10 +22,11 @@ const table = JSON.parse(
 /** Opens the teacher's class list. Returns its element, and `pack` and `unpack`, which run in the browser. */
 async function openClassList(page) {
   const { host } = await Playground.open(page, "index.html#class");
-  // The built page has this module only inside a bundle, so serve its source.
-  await page.route("**/scenario.js", (route) =>
-    route.fulfill({ path: fileURLToPath(new URL("../../web/element/opening/scenario.js", import.meta.url)) }),
-  );
+  // The built page has these modules only inside a bundle, so serve their source.
+  for (const name of ["scenario.js", "base64url.js"]) {
+    const path = fileURLToPath(new URL(`../../web/element/opening/${name}`, import.meta.url));
+    await page.route(`**/${name}`, (route) => route.fulfill({ path }));
+  }
   return {
     host,
     pack: (text) => page.evaluate(async (text) => (await import("./scenario.js")).pack(text), text),

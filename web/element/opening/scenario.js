@@ -1,6 +1,8 @@
 // Packs a user's scenario (a `.raft` script) into an example ID, so that a link can carry it. The ID is `s1.` followed
 // by the deflated text in base64url. This module also reads and writes the first line of a saved scenario.
 
+import { fromBase64Url, toBase64Url } from "./base64url.js";
+
 // The format version of packed scenarios.
 const VERSION = "s1.";
 // Far more than any hand-written scenario. Without a limit, a short link could decompress to a huge text.
@@ -42,8 +44,7 @@ async function transformBytes(content, transform) {
 export async function pack(text) {
   if (new Blob([text]).size > BYTES_MAX) throw new RangeError("The scenario is too long.");
   const packed = await transformBytes(text, new CompressionStream("deflate-raw"));
-  const encoded = btoa(Array.from(packed, (byte) => String.fromCharCode(byte)).join(""));
-  return VERSION + encoded.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return VERSION + toBase64Url(packed);
 }
 
 /**
@@ -54,8 +55,7 @@ export async function pack(text) {
 export async function unpack(id) {
   if (!id.startsWith(VERSION)) return undefined;
   try {
-    const encoded = atob(id.slice(VERSION.length).replaceAll("-", "+").replaceAll("_", "/"));
-    const packed = Uint8Array.from(encoded, (letter) => letter.charCodeAt(0));
+    const packed = fromBase64Url(id.slice(VERSION.length));
     const bytes = await transformBytes(packed, new DecompressionStream("deflate-raw"));
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch {

@@ -4,6 +4,7 @@
 // that source to the program, and remembers the trace's URL and its "code": the trace as text that fits into a link.
 // The code is made from the text that the program has written anew, never from the file, which can hold secrets.
 
+import { fromBase64Url, toBase64Url } from "./base64url.js";
 import { originOf } from "./link-parser.js";
 
 /** @typedef {import("./opener.js").Opener} Opener */
@@ -57,16 +58,10 @@ export function openTraceLink(text, opener) {
   const code = TRACE_LINK.exec(text)?.[1];
   if (code === undefined) return false;
 
-  openTraceBlob("trace.jsonl", new Blob([decodeBase64Url(code)]), opener);
-  return true;
-}
-
-/** @param {string} code */
-function decodeBase64Url(code) {
   // A truncated link can end in a character that doesn't complete a byte. The trace reader reports the truncation.
   const whole = code.length % 4 === 1 ? code.slice(0, -1) : code;
-  const binary = atob(whole.replaceAll("-", "+").replaceAll("_", "/"));
-  return Uint8Array.from(binary, (byte) => byte.charCodeAt(0));
+  openTraceBlob("trace.jsonl", new Blob([fromBase64Url(whole)]), opener);
+  return true;
 }
 
 /**
@@ -118,8 +113,5 @@ async function packTrace(trace) {
 
   // Base64 needs four characters for three bytes.
   if (bytes.length * 4 > CODE_LEN_MAX * 3) return "";
-  return btoa(String.fromCharCode(...bytes))
-    .replaceAll("+", "-")
-    .replaceAll("/", "_")
-    .replaceAll("=", "");
+  return toBase64Url(bytes);
 }

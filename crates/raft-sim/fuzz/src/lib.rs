@@ -5,6 +5,8 @@
 
 use std::mem::size_of_val;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use raft_core::{Change, NodeId};
 use raft_sim::{Code, Command, Operation, kv};
 
@@ -84,21 +86,7 @@ fn heap_bytes(command: &Command) -> usize {
     }
 }
 
-/// Encodes bytes in base64url: one letter for every six bits, highest bit first, with zero bits after the last byte.
+/// Encodes bytes as the letters of a code.
 pub fn base64url(bytes: &[u8]) -> String {
-    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    const BITS_PER_LETTER: usize = 6;
-
-    let bit_count = bytes.len() * 8;
-    let mut text = String::with_capacity(bit_count.div_ceil(BITS_PER_LETTER));
-    for start in (0..bit_count).step_by(BITS_PER_LETTER) {
-        let mut value: usize = 0;
-        for offset in start..start + BITS_PER_LETTER {
-            let byte = bytes.get(offset / 8).copied().unwrap_or(0);
-            let bit = (byte >> (7 - offset % 8)) & 1;
-            value = (value << 1) | usize::from(bit);
-        }
-        text.push(char::from(LETTERS[value]));
-    }
-    text
+    URL_SAFE_NO_PAD.encode(bytes)
 }
