@@ -92,31 +92,19 @@ fn number_glued_to<'a>(keyword: &str, word: &'a str) -> Option<&'a str> {
 /// Anything further away is usually another word ("demote" and "remove"). So is a word that differs in its first or
 /// last letter ("read" and "lead", "learner" and "learned"), or from a very short keyword ("cat" and "cut").
 fn is_mistyped(token: &str, keyword: &str) -> bool {
-    let letters = |text: &str| text.to_ascii_lowercase().replace([' ', '-', '_'], "").into_bytes();
+    let letters = |text: &str| text.to_ascii_lowercase().replace([' ', '-', '_'], "");
     let token = letters(token);
     let keyword = letters(keyword);
-    let common_prefix_len = token
-        .iter()
-        .zip(&keyword)
-        .take_while(|(one, other)| one == other)
-        .count();
     if token == keyword {
         return true;
     }
-    if common_prefix_len == 0 || keyword.len() < SIMILAR_LEN_MIN || !keyword.is_ascii() {
+    if keyword.len() < SIMILAR_LEN_MIN || !keyword.is_ascii() {
         return false;
     }
-    match (&token[common_prefix_len..], &keyword[common_prefix_len..]) {
-        // Two letters are swapped.
-        ([a, b, typed @ ..], [c, d, meant @ ..]) if (a, b, typed) == (d, c, meant) => true,
-        (typed @ [_, after_typed @ ..], meant @ [_, after_meant @ ..]) => {
-            let has_extra_letter = after_typed == meant;
-            let lacks_letter = typed == after_meant;
-            let has_wrong_letter = after_typed == after_meant && !after_meant.is_empty();
-            has_extra_letter || lacks_letter || has_wrong_letter
-        }
-        _ => false,
-    }
+    let pairs = token.chars().zip(keyword.chars());
+    let first_difference = pairs.take_while(|(typed, meant)| typed == meant).count();
+    let last_letter = token.chars().count().max(keyword.len()) - 1;
+    (1..last_letter).contains(&first_difference) && strsim::osa_distance(&token, &keyword) == 1
 }
 
 #[cfg(test)]

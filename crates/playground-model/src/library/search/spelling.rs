@@ -73,18 +73,5 @@ impl Speller {
 
 /// Whether two words differ by one insertion, deletion, substitution or transposition.
 fn is_one_edit(one: &str, other: &str) -> bool {
-    let one = one.as_bytes();
-    let other = other.as_bytes();
-    let common_prefix_len = one.iter().zip(other).take_while(|(a, b)| a == b).count();
-    let one = &one[common_prefix_len..];
-    let other = &other[common_prefix_len..];
-    match (one, other) {
-        // One letter is replaced.
-        ([_, a @ ..], [_, b @ ..]) if a == b => true,
-        // One word has an extra letter.
-        ([_, a @ ..], b) | (b, [_, a @ ..]) if a == b => true,
-        // Two adjacent letters are swapped.
-        ([a, b, rest @ ..], [c, d, tail @ ..]) => (a, b, rest) == (d, c, tail),
-        _ => false,
-    }
+    strsim::osa_distance(one, other) == 1
 }
