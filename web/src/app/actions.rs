@@ -19,8 +19,7 @@ impl App {
     /// needed.
     pub(super) fn on_action(&mut self, ctx: &Context<App>, action: Action) -> bool {
         let script = &ctx.props().script;
-        let changes_cluster = action.changes_cluster();
-        if self.appearance.is_readonly && changes_cluster {
+        if self.appearance.is_readonly && action.changes_cluster() {
             return false;
         }
 
@@ -31,36 +30,16 @@ impl App {
             _ => Pace::Whole,
         };
         let tab = self.tab_after(&action);
+        let outdates_link = self.outdates_link(&action);
 
         self.prepare_to_leave(script, &action);
         if action.replaces_cluster() || matches!(action, Action::Select(Selection::Failures)) {
             self.postpone_render(ctx);
         }
 
-        // Applying the action consumes it, so classify it first.
-        let plays_to_stop = matches!(
-            action,
-            Action::NextStop | Action::NextLine | Action::Forward | Action::Reply(_) | Action::OpenExample { .. }
-        );
-        let closes_outage = matches!(action, Action::CloseExample) && self.drawing.scene.example.is_none();
-        let outdates_link = changes_cluster || closes_outage || matches!(action, Action::OpenOutage(_));
+        self.act_and_play(&action);
         // A click selects a server before crashing it, so selecting must not clear `awaits_play`.
-        let only_selects = matches!(action, Action::Mark { .. } | Action::Select(_));
-        let resumes_playback = self.note_action(&action);
-        let is_intervention = action.is_intervention();
-
-        self.act(action);
-        if is_intervention {
-            self.note_crash();
-        }
-        if plays_to_stop && prefers_reduced_motion() && self.session.get_mut().is_playing() {
-            self.act(Action::SkipToStop);
-        }
-        // The action may have raised a question, which pauses until it is answered.
-        if resumes_playback && !self.player().scene().awaits_guess() {
-            self.session.get_mut().update(Action::Play);
-        }
-        if !only_selects {
+        if !matches!(action, Action::Mark { .. } | Action::Select(_)) {
             self.awaits_play = false;
         }
 
@@ -69,6 +48,32 @@ impl App {
         }
         self.sync_options_to_address(script, outdates_link);
         self.refresh_and_paint(ctx, pace)
+    }
+
+    /// Applies an action, and starts or skips the playback that shows its result.
+    fn act_and_play(&mut self, action: &Action) {
+        let resumes_playback = self.note_action(action);
+        self.act(action.clone());
+        if action.is_intervention() {
+            self.note_crash();
+        }
+        if plays_to_stop(action) && prefers_reduced_motion() && self.session.get_mut().is_playing() {
+            self.act(Action::SkipToStop);
+        }
+        // The action may have raised a question, which pauses until it is answered.
+        if resumes_playback && !self.player().scene().awaits_guess() {
+            self.session.get_mut().update(Action::Play);
+        }
+    }
+
+    /// Whether a recording in the address will no longer describe the cluster after this action.
+    fn outdates_link(&self, action: &Action) -> bool {
+        match action {
+            Action::OpenOutage(_) => true,
+            // Without an example, this closes an outage.
+            Action::CloseExample if self.drawing.scene.example.is_none() => true,
+            _ => action.changes_cluster(),
+        }
     }
 
     /// If an action leaves what is on screen, remembers the way back and gives up what is still loading. This must run
@@ -112,4 +117,11 @@ impl App {
             _ => None,
         }
     }
+}
+
+fn plays_to_stop(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::NextStop | Action::NextLine | Action::Forward | Action::Reply(_) | Action::OpenExample { .. }
+    )
 }
