@@ -20,5 +20,3 @@ pub use raft_trace_check::{
     Skipped, State, Step, Trace, Verdict, Violation, Vote, check, describe, diagnose, first_mistake, read, verdict,
 };
 pub use raft_trace_report::{Report, report};
-#[doc(hidden)]
-pub use raft_trace_text::language;
