@@ -5,7 +5,7 @@
 
 import { finishGuess, revealAnswer } from "./exercises.js";
 import { commandsOf, isGuess, playgroundOf, queryAll, sceneOf, withoutPlayback } from "./parts.js";
-import { readOn, showStep } from "./scrolling.js";
+import { readOn, showStep, showWithFigure } from "./scrolling.js";
 import { Story } from "./story.js";
 
 const ELEMENT = "raft-playground";
@@ -88,6 +88,9 @@ class Controls {
    */
   async #onStepClick(step, button) {
     this.#start(step);
+    // A command scrolls its figure into view, which can push the task below it out of the window.
+    const task = step.closest("[data-goal]");
+    if (task) showWithFigure(task, step);
     if (isGuess(step) || customElements.get(ELEMENT)) return;
     // On a slow network, nothing listens to command buttons yet.
     await customElements.whenDefined(ELEMENT);
