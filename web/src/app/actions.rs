@@ -17,7 +17,7 @@ use crate::ui::Tab;
 impl App {
     /// Applies an action, and updates playback, the selected tab and the address to match. Returns whether a render is
     /// needed.
-    pub(super) fn on_action(&mut self, ctx: &Context<App>, action: Action) -> bool {
+    pub(super) fn on_action(&mut self, ctx: &Context<App>, action: &Action) -> bool {
         let script = &ctx.props().script;
         if self.appearance.is_readonly && action.changes_cluster() {
             return false;
@@ -29,15 +29,15 @@ impl App {
             Action::SeekTo { .. } => Pace::Seeking,
             _ => Pace::Whole,
         };
-        let tab = self.tab_after(&action);
-        let outdates_link = self.outdates_link(&action);
+        let tab = self.tab_after(action);
+        let outdates_link = self.outdates_link(action);
 
-        self.prepare_to_leave(script, &action);
+        self.prepare_to_leave(script, action);
         if action.replaces_cluster() || matches!(action, Action::Select(Selection::Failures)) {
             self.postpone_render(ctx);
         }
 
-        self.act_and_play(&action);
+        self.act_and_play(action);
         // A click selects a server before crashing it, so selecting must not clear `awaits_play`.
         if !matches!(action, Action::Mark { .. } | Action::Select(_)) {
             self.awaits_play = false;

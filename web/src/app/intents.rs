@@ -31,11 +31,11 @@ impl App {
         let script = &ctx.props().script;
         match intent {
             // A seek from a link or a script does not go far beyond the end, and what follows it relies on its result.
-            Intent::Act(action @ Action::SeekTo { .. }) => return self.on_action(ctx, action),
+            Intent::Act(action @ Action::SeekTo { .. }) => return self.on_action(ctx, &action),
             Intent::Act(action) => return self.prepare_and_act(ctx, action),
             Intent::SeekInSlices(us) => return self.prepare_and_act(ctx, Action::SeekTo { us }),
             Intent::NewCluster => {
-                self.on_action(ctx, Action::Reset { seed: random_seed() });
+                self.on_action(ctx, &Action::Reset { seed: random_seed() });
             }
             Intent::ToggleLanguage => {
                 self.appearance.next_lang = Some(LanguageRequest {

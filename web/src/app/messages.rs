@@ -222,13 +222,13 @@ impl App {
             }
             Msg::Prepared(action) => {
                 if let Some(action) = action {
-                    self.on_prepared(ctx, action);
+                    self.on_prepared(ctx, &action);
                 }
             }
             Msg::MomentPrepared(target) => self.open_target(ctx, target),
             Msg::ExperimentPrepared(experiment) => {
                 if let Some(action) = self.resume_experiment(ctx, &experiment) {
-                    self.on_action(ctx, action);
+                    self.on_action(ctx, &action);
                 }
             }
             Msg::TraceWritten(file) => script.notify_with("trace-file", &file),

@@ -27,7 +27,7 @@ impl App {
         let is_ignored = self.trace.borrow().is_some() || (self.appearance.is_readonly && action.changes_cluster());
         let session = self.session.get_mut();
         if is_ignored || is_quick(|| session.prepare(&action)) {
-            return self.on_action(ctx, action);
+            return self.on_action(ctx, &action);
         }
 
         // Random faults would change the history that the action is meant for.
@@ -51,7 +51,7 @@ impl App {
         true
     }
 
-    pub(super) fn on_prepared(&mut self, ctx: &Context<App>, action: Action) {
+    pub(super) fn on_prepared(&mut self, ctx: &Context<App>, action: &Action) {
         let later_undos = self.errands.later_undos.take();
         self.on_action(ctx, action);
         for action in later_undos.into_iter().flatten() {
