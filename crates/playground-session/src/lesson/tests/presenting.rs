@@ -37,6 +37,17 @@ fn remote_visits_every_caption_both_ways() {
 }
 
 #[test]
+fn remote_goes_back_through_every_caption_of_the_teachers_own_example() {
+    let steps = ["1 s", "2 s", "3 s", "4 s"].map(|time| format!("at {time}:\n  say: It is {time}.\n"));
+    let id = example_name(&format!("title: Mine\n{}", steps.concat()));
+    let mut class = Class::new(&[at_stop(&id, 1), at_stop(&id, 3), at_stop("partition", 4)]);
+    let mut shown = class.press_until_end(Key::Forward);
+    assert_eq!(shown[3], at_moment(1, at_stop(&id, 4)));
+    shown.reverse();
+    assert_eq!(class.press_until_end(Key::Back), shown);
+}
+
+#[test]
 fn a_moment_ends_with_its_example_or_at_the_next_moment() {
     let example = example_with_rule_off();
     let last_caption = example.stops.len();
