@@ -23,9 +23,9 @@
 //! └── Questions            "What happens next?" after a command
 //! ```
 //!
-//! The session's own methods only connect these parts. `actions` routes actions, `playing` routes frames, `scenes`
-//! collects the scene, `switching` replaces the cluster, `undoing` and `home` bring one back, `link_end` limits its
-//! history, `guiding` tells the first steps, and `phrases` serves the embedding page.
+//! The session's own methods only connect these parts. `actions` routes actions, `playing` routes frames, `stops`
+//! lists where they pause, `scenes` collects the scene, `switching` replaces the cluster, `undoing` and `home` bring
+//! one back, `link_end` limits its history, `guiding` tells the first steps, and `phrases` serves the embedding page.
 
 mod actions;
 mod announcer;
@@ -63,6 +63,7 @@ mod sequence_panel;
 mod sharing;
 pub(crate) mod speed;
 mod stop_condition;
+mod stops;
 mod switching;
 mod time_view;
 mod undo;

@@ -1,16 +1,15 @@
-//! Advances playback by one animation frame: briefs the director, and decides where playback must pause.
+//! Advances playback by one animation frame: briefs the director, and plays as far as it says.
 
 use playground_model::Subtitle;
 use playground_model::example::Outline;
 use playground_view::queries::is_down;
 use playground_view::situation::situation_at;
-use raft_sim::{Client, Instant, Moment};
+use raft_sim::{Client, Moment};
 
 use super::Session;
 use super::example::{ActiveExample, PuzzleAttempt};
 use super::screening::Screening;
-use super::workbench::OnViolation;
-use crate::director::{Brief, Position};
+use crate::director::Brief;
 
 /// At a higher constant speed, in cluster time per second, free play gets no lines. Nobody could read them, and looking
 /// ahead would take much of each frame.
@@ -35,7 +34,6 @@ impl Session {
         self.stop_at_link_end();
 
         self.in_example(ActiveExample::check_goals);
-        self.take_random_turn();
 
         let has_changed = self.world().steps() != steps_before
             || self.bench.playhead.span_us() != span_us_before
@@ -65,39 +63,8 @@ impl Session {
         }
     }
 
-    fn next_random_turn(&self) -> Option<Instant> {
-        self.bench.random_faults.as_ref()?.due(self.timeline())
-    }
-
-    /// Issues the random faults' next command, if it is due.
-    fn take_random_turn(&mut self) {
-        if !self.is_playing() || self.next_random_turn() != Some(self.world().now()) {
-            return;
-        }
-        self.bench.take_random_turn();
-        self.follow_history();
-        self.in_example(|open, bench| open.follow_cursor(false, bench));
-        self.questions.close_if_outdated(&self.bench);
-        self.plan();
-        self.bench.scenes.invalidate_all();
-    }
-
-    fn play_to(&mut self, to: Position) {
-        let to = match self.next_random_turn() {
-            Some(turn) if turn.0 <= to.us => Position::at(turn.0),
-            _ => to,
-        };
-        let limit = Moment {
-            step: to.step.unwrap_or(u64::MAX),
-            at: Instant(to.us),
-        };
-        if !self.pause_at_stop_before(limit) {
-            self.bench.play_to(to, self.on_violation());
-        }
-    }
-
     /// The film that sets the pace instead of the director.
-    fn running_film(&self) -> Option<&Screening> {
+    pub(super) fn running_film(&self) -> Option<&Screening> {
         self.paced_screening().filter(|screening| !screening.is_over())
     }
 
@@ -129,30 +96,15 @@ impl Session {
 
     /// Tells the director what the reader sees, and where playback is heading.
     fn brief(&self) -> Brief {
-        let now = self.timeline().moment();
         let attempt = self.example.attempt();
-        let passage_stops = [
-            self.run_target(),
-            self.place.stop_condition.expected(),
-            self.episode_end(),
-        ];
-        let passage_stop = passage_stops.into_iter().flatten().filter(|&stop| stop >= now).min();
-        // Playback does not pause for a random turn, but the director cannot see beyond it.
-        let turn = self.next_random_turn().filter(|_| now == self.timeline().end());
-        let other_stops = [
-            turn.map(|at| Moment { step: u64::MAX, at }),
-            self.questions.next_stop(now),
-            attempt.and_then(|attempt| attempt.solved_at(self.timeline())),
-        ];
-        let other_stops = other_stops.into_iter().flatten().filter(|&stop| stop > now);
-        let stop = other_stops.chain(passage_stop).min();
+        let stop = self.planned_stop();
         let playback = &self.bench.playhead.playback;
         let keeps_pace = attempt.is_some() || !playback.is_paced();
         Brief {
             layers: self.watched_layers,
             locale: self.locale,
-            stop,
-            is_passage: stop.is_some() && stop == passage_stop,
+            stop: stop.map(|(moment, _)| moment),
+            is_passage: stop.is_some_and(|(_, is_passage)| is_passage),
             thinking_speed: attempt.map(PuzzleAttempt::thinking_speed),
             constant_speed: playback.constant_speed(),
             haste: if keeps_pace {
@@ -185,7 +137,7 @@ impl Session {
         screening.skip_lines();
         let end = screening.passage.end();
         self.resume();
-        self.pause_at_stop_before(end);
+        self.play_to(end.into());
     }
 
     /// The line on screen. Within a passage, it is also shown while playback is paused.
@@ -203,77 +155,5 @@ impl Session {
     /// A figure has no room for panels that the reader has not asked for.
     pub fn set_figure(&mut self, is_figure: bool) {
         self.is_figure = is_figure;
-    }
-
-    /// Whether a violated guarantee pauses playback. It does not while an example runs to its next caption or the
-    /// embedding page waits for a goal, because those explain the violation themselves.
-    pub(super) fn on_violation(&self) -> OnViolation {
-        let is_running = self.run_target().is_some() || self.running_film().is_some();
-        if is_running || self.place.stop_condition.is_waiting() {
-            OnViolation::Continue
-        } else if self.is_figure {
-            OnViolation::Pause
-        } else {
-            OnViolation::Stop
-        }
-    }
-
-    /// Plays to the first caption, met goal or question up to `limit`, and pauses there. Returns false, without
-    /// moving the cursor, if there is none.
-    fn pause_at_stop_before(&mut self, limit: Moment) -> bool {
-        let us = limit.at.0;
-        // Find the earliest of the moments at which some part of the session wants to pause. A goal can come from the
-        // page that embeds the playground, or from the open example.
-        let timeline = self.bench.timeline();
-        let caption = self.run_target();
-        let page_goal = self.place.stop_condition.met_before(timeline.recording(), us);
-        let example_goal = self
-            .example
-            .open_mut()
-            .and_then(|open| open.goals_met_before(timeline, us));
-        let question = self.questions.next_stop(timeline.moment());
-        let film_end = self.running_film().map(|screening| screening.passage.end());
-        let withheld = if self.running_film().is_some_and(Screening::withholds_end) {
-            film_end
-        } else {
-            None
-        };
-        let stops = [caption, page_goal, example_goal, question, film_end, self.episode_end()];
-        let Some(stop) = stops
-            .into_iter()
-            .flatten()
-            .filter(|stop| stop.at.0 <= us && stop.step <= limit.step && Some(*stop) != withheld)
-            .min()
-        else {
-            return false;
-        };
-
-        // Pause there, and tell the parts that were waiting. Several can wait for the same moment.
-        self.bench.playhead.play_to_moment(stop);
-        self.bench.playhead.pause();
-        if self.episode().is_some() {
-            self.update_screening();
-        }
-        if let Some(screening) = &mut self.place.screening
-            && screening.passage.end() == stop
-        {
-            screening.finish();
-            screening.settle(self.bench.timeline().moment());
-        } else if page_goal == Some(stop) {
-            // The cursor had left the way to the goal, which must not play now.
-            self.forget_goals();
-        }
-        if caption == Some(stop) {
-            self.in_example(|open, _| open.arrive_at_stop());
-            self.bench.playhead.cut();
-        } else if [page_goal, film_end].contains(&Some(stop)) {
-            self.in_example(|open, bench| open.follow_cursor(false, bench));
-        }
-        if page_goal == Some(stop) {
-            self.place.stop_condition.reach();
-            self.bench.playhead.drop_film();
-        }
-        self.bench.scenes.invalidate_all();
-        true
     }
 }

@@ -226,7 +226,7 @@ impl Session {
         self.place.goals.clear();
         self.update_screening();
         if let Some(screening) = &mut self.place.screening
-            && let Some(line) = line.or(screening.line())
+            && let Some(line) = line.or(screening.line_place())
         {
             screening.return_to_line(line);
         }

@@ -18,7 +18,7 @@ use raft_sim::Moment;
 
 use super::Session;
 use super::first_steps::{Departure, Episode, Goal, Progress};
-use super::screening::Screening;
+use super::screening::{LinePlace, Screening};
 
 /// A reload replays no more cluster time than this beyond the cursor.
 const FUTURE_US_MAX: u64 = 10_000_000;
@@ -92,7 +92,7 @@ impl Session {
         self.update_screening();
         let screening = self.place.screening.as_mut()?;
         match line {
-            Some(line) => screening.return_to_line(line),
+            Some(line) => screening.return_to_line(LinePlace { line, is_read: false }),
             None if cursor == screening.passage.end() => screening.finish(),
             None => {}
         }

@@ -43,6 +43,14 @@ pub(crate) struct Screening {
     pub(super) was_shown: bool,
 }
 
+/// A place in a film that outlasts a change of its timing, as by another language.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LinePlace {
+    pub(super) line: usize,
+    /// Whether the line has played to its end.
+    pub(super) is_read: bool,
+}
+
 /// How the reader has come to their place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Arrival {
@@ -156,7 +164,11 @@ impl Screening {
     }
 
     /// Shows the line that was on screen when the cursor was last here.
-    pub(super) fn return_to_line(&mut self, line: usize) {
+    pub(super) fn return_to_line(&mut self, LinePlace { line, is_read }: LinePlace) {
+        if is_read {
+            self.go_to_rest(line);
+            return;
+        }
         let start_us = |line| self.film.line_times().nth(line).map(|time| time.start);
         let Some(from_us) = start_us(line) else { return };
         let next_us = start_us(line + 1).unwrap_or(u64::MAX);
@@ -207,6 +219,12 @@ impl Screening {
         } else {
             self.film.line_index(self.played_us)
         }
+    }
+
+    pub(super) fn line_place(&self) -> Option<LinePlace> {
+        let line = self.line()?;
+        let is_read = self.played_us + 1 >= self.film.line_times().nth(line)?.end;
+        Some(LinePlace { line, is_read })
     }
 
     pub(super) fn subtitle(&self) -> Option<Subtitle> {

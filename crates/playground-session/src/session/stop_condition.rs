@@ -35,12 +35,11 @@ impl StopCondition {
         expected
     }
 
-    /// The first moment, up to time `us`, at which the goal is met.
-    pub(crate) fn met_before(&mut self, recording: &Recording, us: u64) -> Option<Moment> {
-        let StopCondition::Goal(judge, _) = self else {
-            return None;
-        };
-        solved_before(judge, recording, us)
+    /// Finds out whether the goal is met up to time `us`, unless its moment is known already.
+    pub(crate) fn look_ahead(&mut self, recording: &Recording, us: u64) {
+        if let StopCondition::Goal(judge, expected @ None) = self {
+            *expected = solved_before(judge, recording, us);
+        }
     }
 
     pub(crate) fn reach(&mut self) {

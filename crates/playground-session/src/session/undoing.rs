@@ -24,6 +24,14 @@ impl Session {
         self.bench.playhead.announcer.set_last_action(LastAction::Undone(name));
         if let Some(state) = self.bench.undo_stack.undo(self.bench.playhead.timeline()) {
             self.bench.restore(state);
+            // The cursor alone does not say which of an example's lines the user was reading.
+            if self
+                .example
+                .open()
+                .is_some_and(|open| open.is_at_bookmark(self.timeline()))
+            {
+                self.return_to_example();
+            }
         } else if let Some(index) = self.previous_cluster() {
             self.bench.go_to_cluster(index);
         }

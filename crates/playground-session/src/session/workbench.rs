@@ -278,13 +278,16 @@ impl Workbench {
     }
 
     /// Goes to a state that undo or redo has chosen. The history on screen is kept as a branch.
-    pub(crate) fn restore(&mut self, State { recording, end, cursor }: State) {
+    pub(crate) fn restore(&mut self, state: State) {
         self.switch_history(|timeline| {
-            timeline.restore(recording, end);
+            timeline.restore(state.recording, state.end);
             // Restoring always switches the history.
             true
         });
-        self.playhead.jump_within_history(cursor);
+        self.playhead.jump_within_history(state.cursor);
+        if state.pauses {
+            self.playhead.pause();
+        }
         self.selected.forget_future(self.playhead.timeline());
     }
 

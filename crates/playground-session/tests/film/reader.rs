@@ -293,3 +293,49 @@ fn a_changed_example_has_nothing_for_a_remote() {
     session.scene();
     assert!(!session.can_read_on() && !session.can_read_back());
 }
+
+#[test]
+fn next_goes_on_after_the_way_back_to_the_example() {
+    let mut session = Session::new(1);
+    let example = library(Lang::En).find("partition").unwrap();
+    press(&mut session, Action::OpenExample { example, stop: 0 });
+    for action in [
+        Action::NextLine,
+        Action::NextLine,
+        Action::NextLine,
+        Action::PreviousLine,
+    ] {
+        press(&mut session, action);
+    }
+    for way_back in [Action::ReturnToExample, Action::Undo] {
+        assert_eq!(place(&mut session), (4, Some(1)));
+        session.update(Action::Toggle { server: 3 });
+        assert_eq!(press(&mut session, way_back.clone()), (4, Some(1)));
+        assert_eq!(press(&mut session, Action::NextLine), (4, None), "{way_back:?}");
+        press(&mut session, Action::PreviousLine);
+    }
+}
+
+#[test]
+fn undo_pauses_if_playback_was_paused_before_the_change() {
+    let mut paused_cluster = quiet_cluster(1);
+    paused_cluster.update(Action::Pause);
+    for mut session in [at_stop("partition", 1), paused_cluster, quiet_cluster(1)] {
+        let before = (session.timeline().moment(), session.is_playing());
+        // The page plays the result of a click.
+        session.update(Action::Toggle { server: 3 });
+        session.update(Action::Play);
+        session.tick(100_000);
+        session.update(Action::Undo);
+        assert_eq!((session.timeline().moment(), session.is_playing()), before);
+    }
+}
+
+#[test]
+fn playback_that_comes_back_to_the_examples_branch_pauses_at_the_next_caption() {
+    let mut session = at_stop("partition", 0);
+    session.update(Action::Toggle { server: 3 });
+    session.update(Action::Play);
+    press(&mut session, Action::SwitchBranch(0));
+    assert!(session.scene().example.as_ref().unwrap().is_at_stop);
+}

@@ -292,7 +292,11 @@ impl ActiveExample {
     /// Called when the user presses Play. Playback then pauses at the next caption, except in the tour.
     pub(crate) fn play(&mut self, bench: &mut Workbench) {
         self.leave_task_to_user(bench);
-        if self.kind != ExampleKind::Tour && self.has_next_stop(bench.timeline()) {
+        self.run_if_playing(bench);
+    }
+
+    fn run_if_playing(&mut self, bench: &Workbench) {
+        if bench.playhead.is_playing() && !self.is_tour() && self.has_next_stop(bench.timeline()) {
             self.is_running = true;
         }
     }
@@ -391,6 +395,8 @@ impl ActiveExample {
         if !goes_on || self.has_diverged(timeline) {
             self.is_running = false;
         }
+        // The action may have come back to the example's history during playback.
+        self.run_if_playing(bench);
         self.check_goals(bench);
     }
 

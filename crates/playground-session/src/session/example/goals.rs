@@ -18,6 +18,8 @@ pub(super) struct Goals {
     pub(super) begin: Moment,
     /// The verdict at the cursor, as of the last [`Goals::update`].
     pub(super) verdict: Verdict,
+    /// Where [`Goals::look_ahead`] has found the goals met, until the next [`Goals::update`].
+    pub(super) met_ahead: Option<Moment>,
     ends_in_split_vote: bool,
 }
 
@@ -34,6 +36,7 @@ impl Goals {
             judge: Judge::new(&task, recording, begin),
             begin,
             verdict: Verdict::Open { moves: 0 },
+            met_ahead: None,
             ends_in_split_vote: last_conditions.any(|condition| *condition == Condition::SplitVote),
         })
     }
@@ -54,8 +57,16 @@ impl Goals {
     /// Judges the goals at the cursor. Returns whether they have just been met.
     pub(super) fn update(&mut self, timeline: &Timeline) -> bool {
         let were_met = self.are_met();
+        self.met_ahead = None;
         self.verdict = self.judge.verdict(timeline.recording(), timeline.moment());
         self.are_met() && !were_met
+    }
+
+    /// Finds out whether goals that are still open are met up to time `us`.
+    pub(super) fn look_ahead(&mut self, recording: &Recording, us: u64) {
+        if !self.are_met() {
+            self.met_ahead = solved_before(&mut self.judge, recording, us);
+        }
     }
 
     /// Whether these goals still apply at the cursor. They don't if the user has rewound to before `begin` or has

@@ -1,8 +1,8 @@
 //! What the current caption asks the user to achieve.
 
-use raft_sim::{Moment, Timeline};
+use raft_sim::Timeline;
 
-use super::goals::{Goals, solved_before};
+use super::goals::Goals;
 use super::puzzle::PuzzleAttempt;
 
 #[derive(Debug)]
@@ -21,25 +21,17 @@ impl Task {
         is_just_met
     }
 
-    /// The first moment, up to time `us`, at which the picture will show the goals met. `None` if it does already.
-    pub(super) fn met_before(&mut self, timeline: &Timeline, us: u64) -> Option<Moment> {
-        if let Task::Puzzle(attempt) = self
-            && let Some(solved) = attempt.solved_at(timeline)
-        {
-            return (solved.at.0 <= us).then_some(solved);
+    /// Finds out whether the goals are met up to time `us`, unless a puzzle's forecast already says where to pause.
+    pub(super) fn look_ahead(&mut self, timeline: &Timeline, us: u64) {
+        if !matches!(self, Task::Puzzle(attempt) if attempt.solved_at(timeline).is_some()) {
+            self.goals_mut().look_ahead(timeline.recording(), us);
         }
-        let goals = self.goals_mut();
-        if goals.are_met() {
-            return None;
-        }
-        solved_before(&mut goals.judge, timeline.recording(), us)
     }
 
-    /// How much of each goal is met, in percent.
-    pub(super) fn percents(&self, now: Moment) -> Vec<u8> {
+    pub(super) fn goals(&self) -> &Goals {
         match self {
-            Task::TourStep(goals) => goals.judge.percents(now),
-            Task::Puzzle(attempt) => attempt.goals.judge.percents(now),
+            Task::TourStep(goals) => goals,
+            Task::Puzzle(attempt) => &attempt.goals,
         }
     }
 

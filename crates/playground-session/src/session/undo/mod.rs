@@ -46,6 +46,7 @@ struct Change {
     /// The end of the history and the cursor before the change.
     end: Moment,
     cursor: Moment,
+    was_playing: bool,
 }
 
 /// A history of the cluster, and a place in it.
@@ -54,6 +55,8 @@ pub(crate) struct State {
     pub(crate) recording: Recording,
     pub(crate) end: Moment,
     pub(crate) cursor: Moment,
+    /// Whether playback has to pause there, because only the change had started it.
+    pub(crate) pauses: bool,
 }
 
 impl UndoStack {
@@ -88,6 +91,7 @@ impl UndoStack {
                 replaced,
                 end,
                 cursor,
+                was_playing: playhead.is_playing(),
             });
             self.is_change_open = true;
             let step = playhead.world().steps();
@@ -154,6 +158,7 @@ impl UndoStack {
             recording: current.clone(),
             end: timeline.end(),
             cursor: timeline.moment(),
+            pauses: false,
         };
         self.undone.push((name, after));
         Some(before)
@@ -211,6 +216,7 @@ impl Change {
             recording,
             end: self.end,
             cursor: self.cursor,
+            pauses: !self.was_playing,
         }
     }
 }

@@ -3,7 +3,7 @@
 use raft_sim::{Moment, Timeline};
 
 use super::ActiveExample;
-use crate::session::screening::Screening;
+use crate::session::screening::{LinePlace, Screening};
 use crate::session::workbench::Workbench;
 
 /// A place between two captions, in the example's own history.
@@ -13,7 +13,7 @@ pub(super) struct Bookmark {
     stop: usize,
     cursor: Moment,
     /// Several lines can share the cursor's moment.
-    line: Option<usize>,
+    line: Option<LinePlace>,
 }
 
 impl ActiveExample {
@@ -26,7 +26,7 @@ impl ActiveExample {
         let cursor = timeline.moment();
         let line = screening
             .filter(|shown| shown.passage.stop == Some(stop) && shown.is_under_way_at(cursor))
-            .and_then(Screening::line);
+            .and_then(Screening::line_place);
         self.bookmark = (self.is_running || self.is_between_stops(timeline)).then_some(Bookmark { stop, cursor, line });
     }
 
@@ -44,8 +44,16 @@ impl ActiveExample {
         });
     }
 
+    /// Whether the cursor is back in the example's history, between two captions, where the user has left it.
+    pub(crate) fn is_at_bookmark(&self, timeline: &Timeline) -> bool {
+        !self.has_left(timeline)
+            && self
+                .bookmark
+                .is_some_and(|bookmark| bookmark.cursor == timeline.moment())
+    }
+
     /// Pauses where the user has left. Returns the line that they were reading.
-    pub(crate) fn return_to_bookmark(&mut self, bench: &mut Workbench) -> Option<usize> {
+    pub(crate) fn return_to_bookmark(&mut self, bench: &mut Workbench) -> Option<LinePlace> {
         let Some(Bookmark { stop, cursor, line }) = self.bookmark else {
             self.go_to_stop(self.return_stop(), bench);
             return None;

@@ -73,7 +73,10 @@ impl ActiveExample {
         let limits = self
             .attempt()
             .map(|attempt| attempt.limits(timeline).view(&bench.selected));
-        let percents = self.task.as_ref().map(|task| task.percents(timeline.moment()));
+        let percents = self
+            .task
+            .as_ref()
+            .map(|task| task.goals().judge.percents(timeline.moment()));
         Practice {
             goals: percents.unwrap_or_default(),
             attempt: self.attempt().map(PuzzleAttempt::view),

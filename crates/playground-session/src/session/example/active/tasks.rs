@@ -64,9 +64,16 @@ impl ActiveExample {
         }
     }
 
-    /// The first moment, up to time `us`, at which playback should pause because the goals are met.
-    pub(crate) fn goals_met_before(&mut self, timeline: &Timeline, us: u64) -> Option<Moment> {
-        self.task.as_mut()?.met_before(timeline, us)
+    /// Finds out whether the goals are met up to time `us`, for [`ActiveExample::goals_met_at`].
+    pub(crate) fn look_for_goals(&mut self, timeline: &Timeline, us: u64) {
+        if let Some(task) = &mut self.task {
+            task.look_ahead(timeline, us);
+        }
+    }
+
+    /// Where the goals are met within the current frame.
+    pub(crate) fn goals_met_at(&self) -> Option<Moment> {
+        self.task.as_ref()?.goals().met_ahead
     }
 
     /// Judges the goals at the cursor. If they have just been met, playback pauses, and a tour goes on to its next
