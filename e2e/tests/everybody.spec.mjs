@@ -69,7 +69,7 @@ test("the focus stays nearby when the focused button disappears", async ({ page 
   await expect(playground.host.locator(".transport")).toBeFocused();
 
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
-  await playground.fromMenu(t("examples.take_the_tour"));
+  await playground.fromMenu(t("practice.solve_a_puzzle"));
   await playground.host.locator(".example .close").press("Enter");
   await expect(playground.host.locator(".first-steps")).toBeFocused();
 });
@@ -87,13 +87,13 @@ test("toggling a rule or opening the sequence diagram does not move any button",
   expect(await positions()).toEqual(before);
 });
 
-test("on the smallest phone the tour keeps the ring in place and its instruction visible", async ({ page }) => {
+test("on the smallest phone the tour keeps the ring in place and its buttons visible", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 568 });
   const withoutTour = await Playground.openWithLeader(page);
   const ring = await withoutTour.host.locator(".picture").boundingBox();
 
   const { host } = await Playground.open(page, "index.html#example=tour&step=6");
-  await expect(host.locator(".task")).toBeInViewport({ ratio: 1 });
+  await expect(host.getByRole("button", { name: t("examples.show_me") })).toBeInViewport({ ratio: 1 });
   expect(await host.locator(".picture").boundingBox()).toEqual(ring);
 });
 

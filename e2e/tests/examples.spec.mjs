@@ -5,7 +5,7 @@
 import { readFile } from "node:fs/promises";
 
 import { ANY, inOrder, t, zh } from "../support/texts.mjs";
-import { expect, isolated, measurable, Playground, test } from "./playground.mjs";
+import { expect, isolated, Playground, test } from "./playground.mjs";
 
 /** The panel with the open example's caption and buttons. */
 const guide = (playground) => playground.host.locator(".example");
@@ -178,19 +178,6 @@ test("a rule example shows a violation with the rule off and none with it on", a
   await playground.call("setState", violation);
   await playground.host.getByRole("tab", { name: t("controls.first_steps") }).click();
   await expect(playground.host.locator(".first-steps .now")).toContainText(t("headline.violated", /.+/));
-});
-
-test("on a phone, the tour shows the entries that it mentions", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  for (const step of [3, 7, 8]) {
-    const playground = await Playground.openPaused(page, `index.html#example=tour&step=${step}`);
-    for (const lang of measurable(["en", "zh-CN"])) {
-      await playground.set("lang", lang);
-      await expect(playground.host.locator(".playground")).toHaveAttribute("lang", lang);
-      const last = guide(playground).locator(".few-entries tr").last();
-      await expect(last, `step ${step}, ${lang}`).toBeInViewport({ ratio: 0.99 });
-    }
-  }
 });
 
 isolated("a moment can be shared as a link, a picture and a file", async ({ page, context }) => {

@@ -10,13 +10,13 @@ use playground_text::{Text, problems};
 use raft_sim::{Instant, Moment};
 use serde::{Deserialize, Serialize};
 
-use super::exercise::{Exercise, Hint, Puzzle, Subject};
+use super::exercise::{Exercise, Hint, Puzzle};
 use super::sequence::Plot;
 use super::sequence_options::{SequenceOptions, StopLook};
 use super::table::StepBack;
 use super::{Cast, Presentation};
 
-/// The ID of the built-in tour of Raft.
+/// The ID of the built-in tour, whose step the full page remembers.
 pub const TOUR: &str = "tour";
 /// An alias for the first puzzle that the user has not solved.
 pub const NEXT_PUZZLE: &str = "next-puzzle";
@@ -296,9 +296,8 @@ pub struct OpenExample {
     /// Whether the sequence diagram will begin anew before the next stop.
     pub awaits_break: bool,
     pub kind: ExampleKind,
-    /// What the user should do next.
+    /// What the user should do next in a puzzle.
     pub hint: Option<Hint>,
-    pub subject: Option<Subject>,
 }
 
 impl OpenExample {
@@ -317,7 +316,6 @@ impl OpenExample {
             awaits_break: false,
             kind: ExampleKind::Plain,
             hint: None,
-            subject: None,
         }
     }
 
@@ -336,7 +334,7 @@ impl OpenExample {
         self.kind == ExampleKind::Puzzle && !self.address.contains("&step=")
     }
 
-    /// The number of stops on the page. The tour's last caption is a summary and does not count.
+    /// The number of stops on the page. A tour's last caption is a summary and does not count.
     pub fn stop_count(&self) -> usize {
         self.example.stops.len() - usize::from(self.is_tour())
     }

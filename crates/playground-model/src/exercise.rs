@@ -14,7 +14,7 @@ pub enum Exercise {
         /// The index of the correct choice.
         right: usize,
     },
-    /// The reader makes something happen, in a step of the tour or in a puzzle.
+    /// The reader makes something happen, in a step of a tour or in a puzzle.
     Goals {
         /// The input for [`raft_scenario::Task::parse`].
         task: Rc<str>,
@@ -49,36 +49,18 @@ pub enum ExerciseInput {
     ShowHint,
 }
 
-/// What the reader should do next in the tour, the first steps or a puzzle. It never takes more than one click. A
-/// number in a variant is a server's ID.
+/// What the reader should do next in the first steps or a puzzle. It never takes more than one click.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hint {
     Play,
-    /// The reader wanted to write while there was no leader.
-    PlayBeforeWriting,
-    /// Time is running, and the reader only needs to watch.
-    Watch,
     Write,
     /// Write to a deposed leader that has not stepped down yet.
-    WriteTo(u64),
+    WriteToOldLeader,
     /// Write to the deposed leader and to the new one.
     WriteToBoth,
-    CrashLeader(u64),
-    CrashAnother,
-    Restart(u64),
-    CutLeaderOff,
     Heal,
     /// Enough time has passed since the last move, and the puzzle is still unsolved.
     TryMore,
     /// The puzzle allows no more moves, and waiting will not solve it.
     DeadEnd,
-}
-
-/// What the page points out in a step of the tour.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
-    /// The first candidate, which may have become the leader by now.
-    Candidate,
-    /// The empty entry with which the first leader begins its term.
-    NoOp,
 }

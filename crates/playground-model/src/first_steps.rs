@@ -84,7 +84,7 @@ impl Instruction {
             Instruction::Heal => Some(Hint::Heal),
             Instruction::WriteToBoth(_) => Some(Hint::WriteToBoth),
             Instruction::WriteTo(server) if leader == Some(server) => Some(Hint::Write),
-            Instruction::WriteTo(server) => Some(Hint::WriteTo(server)),
+            Instruction::WriteTo(_) => Some(Hint::WriteToOldLeader),
             _ => None,
         }
     }

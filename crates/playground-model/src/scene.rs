@@ -13,7 +13,6 @@ use super::branches::Branches;
 use super::cluster::ClusterSettings;
 use super::details::Details;
 use super::example::{OpenExample, Stop};
-use super::exercise::{Hint, Subject};
 use super::first_steps::{Prompt, Told};
 use super::menu::ServerMenu;
 use super::network::Setting;
@@ -259,8 +258,7 @@ impl Scene {
         self.subtitle.as_ref()?.focus.as_ref()
     }
 
-    /// What the subtitle, the current caption or a trace's violation points at. In the tour, the servers depend on
-    /// what the user has done.
+    /// What the subtitle, the current caption or a trace's violation points at.
     pub fn pointed_at(&self) -> Vec<Target> {
         if let Some(focus) = self.focus() {
             return self.highlighted_by(focus);
@@ -349,17 +347,14 @@ impl Scene {
     }
 }
 
-/// The servers and clients that a caption points at.
+/// The servers and clients that a caption points at. In a tour, the reader's own history may have given their roles to
+/// others.
 fn actors_pointed_at(open: &OpenExample, stop: &Stop) -> Vec<Target> {
-    let servers = stop.servers.iter().copied().map(Target::Server);
-    if !open.is_tour() {
-        let clients = stop.clients.iter().copied().map(Target::Client);
-        servers.chain(clients).collect()
-    } else if let Some(Hint::CrashLeader(server) | Hint::Restart(server) | Hint::WriteTo(server)) = open.hint {
-        vec![Target::Server(server)]
-    } else if open.subject == Some(Subject::Candidate) {
-        servers.collect()
-    } else {
-        Vec::new()
+    if open.is_tour() && !open.is_at_stop {
+        return Vec::new();
     }
+    let servers = stop.servers.iter().copied().map(Target::Server);
+    servers
+        .chain(stop.clients.iter().copied().map(Target::Client))
+        .collect()
 }

@@ -16,22 +16,11 @@ use crate::{
 };
 
 impl Layers {
-    /// The layers that apply to a scene: these layers, adjusted if the scene is part of the guided tour.
-    #[must_use]
-    pub fn for_scene(self, scene: &Scene) -> Layers {
-        if scene.example.as_ref().is_some_and(OpenExample::is_tour) {
-            self.for_newcomers()
-        } else {
-            self
-        }
-    }
-
     /// The scene for the ring to draw, with the hidden messages and server marks removed.
     pub fn ring_of(self, scene: &Rc<Scene>) -> Rc<Scene> {
-        let layers = self.for_scene(scene);
         // Avoid the copy if there is nothing to hide and nothing to add. A question can hide a tally.
-        let is_unchanged = layers.has(Layers::DEFAULT)
-            && !layers.has(Layer::Values)
+        let is_unchanged = self.has(Layers::DEFAULT)
+            && !self.has(Layer::Values)
             && scene.notes().is_empty()
             && scene.staging.comparison.is_none()
             && !scene.is_narrated()
@@ -43,8 +32,8 @@ impl Layers {
         let shown = |messages: &[MessageView]| {
             let messages = messages
                 .iter()
-                .filter(|message| layers.has(message.kind.layer()))
-                .filter(|message| layers.has(Layer::Details) || !is_needless_rejection(message, scene));
+                .filter(|message| self.has(message.kind.layer()))
+                .filter(|message| self.has(Layer::Details) || !is_needless_rejection(message, scene));
             messages.map(|message| visible_message(message, scene)).collect()
         };
         let mut staging = scene.staging.clone();
@@ -53,11 +42,11 @@ impl Layers {
         }
         staging
             .comparison
-            .take_if(|(comparison, _)| !layers.shows(comparison, scene));
+            .take_if(|(comparison, _)| !self.shows(comparison, scene));
         let shown_comparison = self.close_up_in(scene);
         let visible_server = |server: &ServerView| ServerView {
             comparison: shown_comparison.filter(|comparison| comparison.receiver == server.id),
-            ..layers.visible_server(server, scene)
+            ..self.visible_server(server, scene)
         };
         let servers = scene.servers.iter().map(visible_server).collect();
         Rc::new(Scene {
@@ -72,7 +61,7 @@ impl Layers {
     /// The comparison whose close-up these layers show.
     pub fn close_up_in(self, scene: &Scene) -> Option<Comparison> {
         let (comparison, _) = scene.staging.close_up()?;
-        self.for_scene(scene).shows(&comparison, scene).then_some(comparison)
+        self.shows(&comparison, scene).then_some(comparison)
     }
 
     fn shows(self, comparison: &Comparison, scene: &Scene) -> bool {

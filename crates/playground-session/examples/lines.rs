@@ -25,7 +25,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Without `ids`, this is every example once, apart from the puzzles and the tour.
+/// Without `ids`, this is every example once, apart from those with goals.
 fn select(tag: &str, ids: &[String]) -> Result<Vec<Rc<Example>>, String> {
     let known = Lang::ALL.map(Lang::file_tag).join(", ");
     let lang = Lang::from_tag(tag).ok_or_else(|| format!("there is no language {tag:?}; use one of {known}"))?;

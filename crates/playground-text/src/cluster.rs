@@ -59,7 +59,7 @@ crate::texts! {
     // Random faults.
     random_faults = "Random faults", "随机故障";
     random_faults_do = "Crashes, restarts, partitions, heals and writes by itself", "自动制造宕机和网络分区，随后恢复，其间不断写入";
-    no_random_faults = "Not available in a puzzle or the tour", "谜题和导览中不能开启";
+    no_random_faults = "Not available in a puzzle or a tour", "谜题和导览中不能开启";
     fault_counts(faults, writes) = "{faults} random {faults|fault|faults} · {writes} confirmed {writes|write|writes}", "随机故障 {faults} 次 · 写入成功 {writes} 次";
     guarantees_hold = "guarantees hold", "各项保证成立";
     guarantee_violated = "guarantee violated", "有保证被违反";

@@ -24,28 +24,15 @@ crate::texts! {
     skip = "Skip", "跳过";
     /// Shown at a tour step that waits for the user to act.
     show_me = "Show me", "演示给我看";
-    // What to do now, in the tour.
+    // What to do now, in a puzzle.
     to_play = "Now press Play.", "现在点“播放”。";
     to_try_more = "What is your next move?", "下一步怎么走？";
-    to_play_before_writing = "There is no leader to handle requests yet. Press Play first.", "还没有 Leader，没有节点能处理请求。先点“播放”。";
-    to_watch = "Watch…", "看……";
-    to_write = "Now press Write.", "现在点“写入”。";
-    to_write_to(server) = "Now press “Write to {server:name}”: it still thinks it is the leader.", "现在点“写到 {server:name}”：它还以为自己是 Leader。";
-    to_crash_leader(server) = "Now click the leader, {server:name}.", "现在点一下 Leader {server:name}。";
-    to_crash_another = "Now click any server to crash it.", "现在点任意一个节点，让它宕机。";
-    to_restart(server) = "{server:name} is down. Click it to restart it.", "{server:name} 宕机了。点一下，让它重启。";
-    to_cut_leader_off = "Now choose Partition, then “Leader … in a minority”.", "现在点“网络分区”，选“Leader … 在少数派一侧”。";
-    to_heal = "Now press Heal.", "现在点“恢复网络”。";
-    empty_entry = "A “no-op” is a leader’s empty first entry.", "每个新 Leader 上任，都先写一个空条目。";
-    take_the_tour = "Take the tour", "入门导览";
-    go_on_with_tour(step) = "Resume the tour: {step} of 8", "继续导览：{step}/8";
     back = "Back", "上一步";
     show_answer = "What happens?", "看看结果";
     step_of(step, of) = "{step} of {of}", "{step}/{of}";
     next_example(title: &str) = "Next: {title}", "下一个：{title}";
     // After the last example of a course.
     end_of_course(title: &str) = "You have finished “{title}”. It covered:", "《{title}》到此结束。你看到了：";
-    now_the_tour = "Your turn: take the tour", "亲手试试：入门导览";
     what_breaks_next = "See what breaks without a rule", "看看少了一条规则会怎样";
     try_yourself = "Try it yourself", "自己试试";
     edit = "Edit", "编辑";

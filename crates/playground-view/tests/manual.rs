@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use playground_model::example::{Example, TOUR};
+use playground_model::example::Example;
 use playground_text::Lang;
 use playground_view::library;
 
@@ -54,8 +54,8 @@ fn render_page() -> String {
 fn steps_cell(example: &Example) -> String {
     let mut lines = Vec::new();
     for (step, stop) in (1_usize..).zip(&example.stops) {
-        // The page doesn't count the tour's conclusion as a step.
-        let is_conclusion = &*example.id == TOUR && step == example.stops.len();
+        // The page doesn't count a tour's conclusion as a step.
+        let is_conclusion = example.has_goals() && example.puzzle().is_none() && step == example.stops.len();
         let label = if is_conclusion {
             "End".to_owned()
         } else {

@@ -125,8 +125,12 @@ async function takeTour(visitor, stop) {
     await expect(visitor.guide).toContainText(caption);
     await stop(`step ${step} of the tour`);
   };
+  const open = async () => {
+    await visitor.button(t("examples.examples")).click();
+    await visitor.host.locator(".examples").getByRole("button", { name: "The tour" }).click();
+  };
 
-  await visitor.fromMenu(t("examples.take_the_tour"));
+  await open();
   await reach(1, "Which will run out first?");
   await play();
   await reach(2, "is now a candidate");
@@ -137,7 +141,7 @@ async function takeTour(visitor, stop) {
 
   // The page remembers where the visitor left the tour.
   await visitor.button(t("examples.close")).click();
-  await visitor.fromMenu(t("examples.go_on_with_tour", 4));
+  await open();
   await reach(4, "click the leader");
   const crashed = await visitor.leader();
   await visitor.shape(crashed).click();

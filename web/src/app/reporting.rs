@@ -102,12 +102,7 @@ impl App {
     /// Brings the ring's picture up to date, and remembers which element has the focus.
     pub(super) fn before_render(&mut self) {
         let Drawing { picture, scene, .. } = &mut self.drawing;
-        *picture = picture.updated(
-            scene,
-            self.appearance.ring_size,
-            self.appearance.layers.for_scene(scene),
-            self.ui.locale,
-        );
+        *picture = picture.updated(scene, self.appearance.ring_size, self.appearance.layers, self.ui.locale);
         // The user may have switched to the Rules tab, whose clauses light up as servers follow them.
         self.update_lights();
         self.panels.focus.remember_focus(self.root.element().as_ref());

@@ -8,18 +8,17 @@
 //! own `questions` are like a FAQ: the search finds them, and each comes with its answer. If one of them led the reader
 //! here, `open.answer` is its index, and it appears above the caption. Above a quiz, its answer is folded.
 //!
-//! From top to bottom, the panel has a progress bar, the scrolling text, the current task if there is one, and the
-//! buttons.
+//! From top to bottom, the panel has a progress bar, the scrolling text and the buttons.
 
 mod conclusions;
 mod navigation;
 
 use std::rc::Rc;
 
+use playground_session::model::Lines;
 use playground_session::model::example::{ExampleKind, OpenExample, Stop};
-use playground_session::model::exercise::{ExerciseInput, Subject};
+use playground_session::model::exercise::ExerciseInput;
 use playground_session::model::library::Library;
-use playground_session::model::{Lines, LogRow};
 use playground_session::session::Action;
 use playground_text::{Locale, Text, examples as words, practice, story};
 use yew::prelude::*;
@@ -28,7 +27,6 @@ pub(crate) use self::conclusions::view as conclusions;
 pub(crate) use self::navigation::back_and_next;
 use super::subtitle::Line;
 use super::{goals, prediction};
-use crate::logs::few_entries;
 use crate::ui::prose::prose;
 use crate::ui::{Intent, Ui, role_diagram};
 
@@ -36,20 +34,16 @@ use crate::ui::{Intent, Ui, role_diagram};
 pub(crate) struct Props {
     pub(crate) open: OpenExample,
     pub(crate) lines: Option<Lines>,
-    /// The progress toward each of the tour's goals, in percent.
+    /// The progress toward each of the caption's goals, in percent.
     pub(crate) percents: Vec<u8>,
     /// The user's guess at the last question.
     pub(crate) guess: Option<usize>,
     /// All examples, if they are loaded.
     pub(crate) library: Option<Rc<Library>>,
-    /// The logs for the tour's excerpt. `None` if the log table is visible, so that no excerpt is needed.
-    pub(crate) logs: Option<Rc<[LogRow]>>,
     /// Whether a lesson continues after this example.
     pub(crate) lesson_has_next: bool,
     /// What is happening, while no caption applies.
     pub(crate) subtitle: Option<Line>,
-    /// What is happening while the tour's task is to watch.
-    pub(crate) news: Option<Line>,
     pub(crate) can_edit: bool,
     /// In an article, nothing closes the example or leads on to another one.
     pub(crate) is_in_article: bool,
@@ -60,11 +54,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     let example = &open.example;
     // `example.css` styles the panel by these classes.
-    let class = classes!(
-        "example",
-        open.has_left.then_some("left"),
-        open.is_tour().then_some("tour"),
-    );
+    let class = classes!("example", open.has_left.then_some("left"));
     let has_text = open.stop().is_some() || open.answer.is_some();
     let text_class = classes!("said", has_text.then_some("told"),);
     html! {
@@ -89,12 +79,6 @@ pub(crate) fn view(props: &Props) -> Html {
                     { subtitle.view(Some("subtitle")) }
                 }
             </div>
-            // Outside the scrolling area, so that it is always visible.
-            if let Some(news) = &props.news {
-                { news.view(Some("task")) }
-            } else if let Some(hint) = open.hint {
-                <p class="task" aria-live="polite">{ goals::instruction(hint).text(ui.locale) }</p>
-            }
             { navigation::view(props) }
         </section>
     }
@@ -222,17 +206,13 @@ pub(super) fn icon_button(
 
 /// The stop's caption.
 fn caption(props: &Props) -> Html {
-    let Props { open, ui, logs, .. } = props;
+    let Props { open, ui, .. } = props;
     let Some(stop) = open.stop() else {
         return opening_question(open, ui.locale);
     };
 
-    let (look_at, excerpt_logs) = if open.is_tour() {
-        (None, logs.as_ref())
-    } else {
-        (describe_targets(stop), None)
-    };
-
+    // In a tour, the caption's targets only hold in the example's own history.
+    let look_at = describe_targets(stop).filter(|_| open.is_at_stop || !open.is_tour());
     let asks_without_choices = stop.is_question && stop.choices().is_none();
 
     html! {
@@ -245,14 +225,8 @@ fn caption(props: &Props) -> Html {
                 { prediction::choices(choices, None, ExerciseInput::Choose, ui) }
             }
             { goals::list(stop.goals(), &props.percents, ui.locale) }
-            if open.subject == Some(Subject::NoOp) {
-                <p class="look">{ words::empty_entry().text(ui.locale) }</p>
-            }
             if let Some(look_at) = look_at {
                 <p class="unseen">{ look_at.text(ui.locale) }</p>
-            }
-            if let Some(logs) = excerpt_logs {
-                { few_entries::view(logs, &stop.entries, ui.locale) }
             }
             if asks_without_choices {
                 <p class="think">{ words::think_first().text(ui.locale) }</p>

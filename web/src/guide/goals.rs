@@ -1,10 +1,10 @@
-//! Renders an exercise's checklist of goals, and turns its [`Hint`] (what the user should do next) into a sentence
-//! and highlighted buttons. The first steps for newcomers, the guided tour and the puzzles all use these parts.
+//! Renders an exercise's checklist of goals, and turns its [`Hint`] (what the user should do next) into
+//! highlighted buttons. The first steps, tours and puzzles use these parts.
 
 use std::rc::Rc;
 
 use playground_session::model::exercise::Hint;
-use playground_text::{Locale, Text, examples as words, first_steps, practice};
+use playground_text::{Locale, first_steps, practice};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -69,32 +69,11 @@ pub(crate) fn scroll_to_open_goal(root: &Element) {
 /// The playground's CSS classes that highlight the buttons a hint asks for, or `None` if it highlights none.
 pub(crate) fn hint_classes(hint: Hint) -> Option<&'static str> {
     match hint {
-        Hint::Play | Hint::PlayBeforeWriting => Some("to-play"),
+        Hint::Play => Some("to-play"),
         Hint::Write => Some("to-write"),
-        Hint::WriteTo(_) => Some("to-write-to-old-leader"),
+        Hint::WriteToOldLeader => Some("to-write-to-old-leader"),
         Hint::WriteToBoth => Some("to-write to-write-to-old-leader"),
-        Hint::CutLeaderOff => Some("to-partition"),
         Hint::Heal => Some("to-heal"),
-        Hint::Watch | Hint::CrashLeader(_) | Hint::CrashAnother | Hint::Restart(_) | Hint::TryMore | Hint::DeadEnd => {
-            None
-        }
-    }
-}
-
-/// The sentence that tells the user what to do next.
-pub(crate) fn instruction(hint: Hint) -> Text {
-    match hint {
-        Hint::Play => words::to_play(),
-        Hint::PlayBeforeWriting => words::to_play_before_writing(),
-        Hint::Watch => words::to_watch(),
-        Hint::Write | Hint::WriteToBoth => words::to_write(),
-        Hint::WriteTo(server) => words::to_write_to(server),
-        Hint::CrashLeader(server) => words::to_crash_leader(server),
-        Hint::CrashAnother => words::to_crash_another(),
-        Hint::Restart(server) => words::to_restart(server),
-        Hint::CutLeaderOff => words::to_cut_leader_off(),
-        Hint::Heal => words::to_heal(),
-        Hint::TryMore => words::to_try_more(),
-        Hint::DeadEnd => practice::dead_end(),
+        Hint::TryMore | Hint::DeadEnd => None,
     }
 }

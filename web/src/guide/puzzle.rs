@@ -195,8 +195,9 @@ fn feedback(props: &Props) -> Html {
         AttemptResult::Open { .. } => match (open.hint, props.latest.clone()) {
             (Some(Hint::DeadEnd), _) => refusal(words::dead_end()),
             (Some(Hint::TryMore), Some(latest)) => task(words::next_move_after(latest)),
-            (Some(hint), _) => task(goals::instruction(hint)),
-            (None, _) => Html::default(),
+            (Some(Hint::TryMore), None) => task(examples::to_try_more()),
+            (Some(Hint::Play), _) => task(examples::to_play()),
+            _ => Html::default(),
         },
     }
 }

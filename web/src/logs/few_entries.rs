@@ -1,4 +1,4 @@
-//! The few entries that a caption refers to, one row each, for windows too small to show the logs beside it.
+//! The few entries that a write's details refer to, one row each, for windows too small to show the logs beside it.
 
 use std::rc::Rc;
 
@@ -7,7 +7,7 @@ use playground_session::palette::term_class;
 use playground_text::{Locale, logs as words, story};
 use yew::prelude::*;
 
-/// How many of the latest entries are shown if the caption names none.
+/// How many of the latest entries are shown if none is highlighted.
 const LATEST_SHOWN: u64 = 3;
 /// With more servers than this, a phone only has room for the terms.
 const SERVERS_WITH_VALUES: usize = 6;

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
-use playground_session::model::example::{Chapter, Example};
+use playground_session::model::example::{Chapter, Example, TOUR};
 use playground_session::model::library::{Article, Library, SearchHit};
 use playground_session::session::Action;
 use playground_text::{Lang, controls, examples as words, first_steps, practice, problems};
@@ -27,6 +27,8 @@ pub(crate) struct Props {
     pub(crate) query: Rc<str>,
     /// The example that is open.
     pub(crate) open: Option<Rc<str>>,
+    /// The step at which the user has left the built-in tour.
+    pub(crate) tour_step: usize,
     pub(crate) solved: Solved,
     pub(crate) can_restore_progress: bool,
     pub(crate) ui: Ui,
@@ -252,6 +254,12 @@ fn article_link(props: &Props, article: Article) -> Html {
     html! { <a class="to-tutorial" href={address.text(props.ui.locale)}>{ title.text(props.ui.locale) }</a> }
 }
 
+/// The built-in tour goes on where the user has left it, unless they have finished it.
+fn first_stop(props: &Props, example: &Example) -> usize {
+    let is_resumed = &*example.id == TOUR && (1..example.stops.len()).contains(&props.tour_step);
+    if is_resumed { props.tour_step - 1 } else { 0 }
+}
+
 /// One example. A search result also shows the matching question and its answer.
 fn example_button(props: &Props, example: &Rc<Example>, question: Option<usize>) -> Html {
     // The variant with the rule on is not listed by itself.
@@ -261,7 +269,7 @@ fn example_button(props: &Props, example: &Rc<Example>, question: Option<usize>)
         Some(question) => Intent::OpenAnswer(example.id.clone(), question),
         None => Intent::Act(Action::OpenExample {
             example: example.clone(),
-            stop: 0,
+            stop: first_stop(props, example),
         }),
     });
     let on_click = move |event: MouseEvent| {

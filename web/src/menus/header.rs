@@ -33,8 +33,6 @@ pub(crate) struct Props {
     pub(crate) is_paced: bool,
     /// Whether the title is the page's main heading.
     pub(crate) full_page: bool,
-    /// The step at which the user left the tour.
-    pub(crate) tour_step: usize,
     pub(crate) menus: Menus,
 }
 
@@ -57,7 +55,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let warning = props.warning.as_ref().map(|warning| warning.text(ui.locale));
     let rules_menu = rules_menu(warning.as_deref(), menus.rules.html(), ui);
     let settings_hint = cluster::settings_hint().text(ui.locale);
-    let main_menu = main_menu::view(props.tour_step, props.dark, props.full_page, props.is_paced, ui);
+    let main_menu = main_menu::view(props.dark, props.full_page, props.is_paced, ui);
     html! {
         <header>
             { logo() }

@@ -1,8 +1,8 @@
 //! The main menu: ways to learn, the other menus, the page's appearance, and last the tools for teachers.
 
-use playground_session::model::example::{NEXT_PUZZLE, TOUR};
-use playground_session::session::{Action, TOUR_STEPS};
-use playground_text::{Text, clauses, cluster, controls, examples, lesson, practice, rules, share};
+use playground_session::model::example::NEXT_PUZZLE;
+use playground_session::session::Action;
+use playground_text::{Text, clauses, cluster, controls, lesson, practice, rules, share};
 use yew::prelude::*;
 
 use crate::menus::actions::close_menu;
@@ -16,9 +16,7 @@ const EVERYWHERE: &str = "";
 const NARROW_ONLY: &str = "narrow";
 const FOR_PROJECTORS: &str = "for-projectors";
 
-const FIRST_STEP: usize = 1;
-
-pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced: bool, ui: &Ui) -> Html {
+pub(super) fn view(is_dark: bool, is_full_page: bool, is_paced: bool, ui: &Ui) -> Html {
     let locale = ui.locale;
     let theme = if is_dark {
         controls::light_theme()
@@ -30,12 +28,12 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced
     } else {
         controls::use_automatic_speed()
     };
+    let open_puzzle = ui.click(Intent::OpenExample(NEXT_PUZZLE, 1));
     html! {
         <>
             <ul>
                 <li>{ help::tutorial_link(locale) }</li>
-                { example_item(&tour_name(tour_step), TOUR, tour_step, ui) }
-                { example_item(&practice::solve_a_puzzle(), NEXT_PUZZLE, FIRST_STEP, ui) }
+                { item(EVERYWHERE, &practice::solve_a_puzzle(), None, Some(open_puzzle), ui) }
                 if is_full_page {
                     { item(EVERYWHERE, &share::draw_figure(), None, Some(ui.click(Intent::NewFigure)), ui) }
                 }
@@ -64,12 +62,6 @@ pub(super) fn view(tour_step: usize, is_dark: bool, is_full_page: bool, is_paced
 
 fn control_item(class: &'static str, name: &Text, control: &Control, ui: &Ui) -> Html {
     item(class, name, control.shortcut(), control.on_click(ui), ui)
-}
-
-/// An item that opens an example at a step, counted from 1.
-fn example_item(name: &Text, id: &'static str, step: usize, ui: &Ui) -> Html {
-    let on_click = ui.click(Intent::OpenExample(id, step));
-    item(EVERYWHERE, name, None, Some(on_click), ui)
 }
 
 fn item(
@@ -102,12 +94,4 @@ fn submenu_item(id: &'static str, class: &'static str, name: &Text, intent: Opti
         intent.clone()
     });
     html! { <li {class}><button popovertarget={id} onclick={on_click}>{ name.text(ui.locale) }</button></li> }
-}
-
-/// The label of the button that opens the tour at `step`. Past the first step, it offers to continue the tour.
-fn tour_name(step: usize) -> Text {
-    match step {
-        2..=TOUR_STEPS => examples::go_on_with_tour(step as u64),
-        _ => examples::take_the_tour(),
-    }
 }

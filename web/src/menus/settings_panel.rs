@@ -30,7 +30,7 @@ pub(crate) struct Props {
     /// Says which sections the open puzzle forbids.
     pub(crate) practice: Option<Rc<Practice>>,
     pub(crate) has_random_faults: bool,
-    /// Whether a puzzle or the tour is open.
+    /// Whether a puzzle or a tour is open.
     pub(crate) has_task: bool,
     pub(crate) ui: Ui,
 }

@@ -144,7 +144,7 @@ impl Page<'_> {
         if self.appearance.is_full_page && self.tab() == Tab::Start {
             return self.appearance.layers.for_newcomers().with(Layer::Values);
         }
-        let layers = self.appearance.layers.for_scene(self.scene);
+        let layers = self.appearance.layers;
         // Pointers that move would compete with an example's lines. An example about them asks for the table.
         let is_followed = self.scene.example.as_ref().is_some_and(OpenExample::is_followed);
         let would_compete = is_followed
@@ -230,7 +230,6 @@ impl Page<'_> {
             is_paced: self.scene.is_paced,
             dark: self.appearance.is_dark(),
             full_page: self.appearance.is_full_page,
-            tour_step: self.panels.tour_step,
             menus: header::Menus {
                 lesson: parts::menus::lesson(self),
                 examples: self.lazy_menu("examples", parts::menus::examples),

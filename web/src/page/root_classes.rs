@@ -60,7 +60,7 @@ impl Page<'_> {
     }
 }
 
-/// The CSS classes that highlight what to press next in the tour, a puzzle or the first steps.
+/// The CSS classes that highlight what to press next in a puzzle or the first steps.
 fn hint_classes(page: &Page) -> Option<&'static str> {
     let hint = match &page.scene.example {
         Some(open) => open.hint,

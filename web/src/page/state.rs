@@ -197,7 +197,7 @@ impl Appearance {
     /// The layers of the picture in which messages move, for the director.
     pub(crate) fn watched_layers(&self, scene: &Scene) -> Layers {
         if self.pictures().has(PartSet::RING) {
-            self.layers.for_scene(scene)
+            self.layers
         } else if self.pictures().has(PartSet::SEQUENCE) {
             self.stop_look(scene)
                 .and_then(|look| look.layers)

@@ -20,7 +20,7 @@
 use std::rc::Rc;
 
 use playground_model::Action;
-use playground_model::example::{Example, ExampleKind, OpenExample, TOUR};
+use playground_model::example::{Example, ExampleKind, OpenExample};
 use playground_model::library::Library;
 
 use super::{LessonProgress, LinkTarget};
@@ -235,12 +235,12 @@ impl Remote<'_> {
         (self.open?.has_left && self.has_audience).then_some(Navigation::Act(Action::ReturnToExample))
     }
 
-    /// Opens the library's next example, or the tour at the end of a course.
+    /// Opens the library's next example, or at the end of a course the first one that breaks a rule.
     fn next_example(&self) -> Option<Navigation> {
         let id = &self.steppable_example()?.example.id;
         let library = self.library?;
         let next = match library.course_that_ends_with(id) {
-            Some(_) => library.find(TOUR),
+            Some(_) => library.first_with_rule(),
             None => library.after(id),
         };
         Some(Navigation::start_of(next?))

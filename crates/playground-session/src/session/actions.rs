@@ -53,7 +53,7 @@ impl Session {
             .is_some_and(|screening| screening.is_under_way_at(cursor));
         self.in_example(|open, bench| open.follow_cursor(is_in_film, bench));
         self.questions.close_if_outdated(&self.bench);
-        // The tour and the puzzles have questions of their own.
+        // Tours and puzzles have questions of their own.
         if !self.example.open().is_some_and(ActiveExample::has_task) {
             self.questions.ask_about_commands(leader_before, &mut self.bench);
         }
@@ -93,10 +93,6 @@ impl Session {
     }
 
     fn dispatch(&mut self, action: Action) {
-        if self.is_too_early_for(&action) {
-            self.feedback = Feedback::WroteTooEarly;
-            return;
-        }
         match action {
             // Playback
             Action::Pause => self.bench.playhead.pause(),
@@ -263,12 +259,6 @@ impl Session {
         }
     }
 
-    /// Whether the tour refuses this request because no leader has been elected yet.
-    fn is_too_early_for(&self, action: &Action) -> bool {
-        let example = self.example.open();
-        example.is_some_and(|open| open.is_too_early_for(action, self.world()))
-    }
-
     fn has_next_stop(&self) -> bool {
         let example = self.example.open();
         example.is_some_and(|open| open.has_next_stop(self.timeline()))
@@ -312,7 +302,7 @@ impl Session {
         }
     }
 
-    /// The tour and the puzzles allow no random faults.
+    /// Tours and puzzles allow no random faults.
     fn toggle_random_faults(&mut self) {
         let was_on = self.bench.random_faults.take().is_some();
         if !was_on && !self.example.open().is_some_and(ActiveExample::has_task) {

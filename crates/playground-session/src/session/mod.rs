@@ -82,7 +82,7 @@ pub use raft_sim::{
 pub use announcer::Notice;
 pub use clusters::SavedHome;
 pub use config::WRITES_PER_SECOND_MAX;
-pub use example::{Solution, TOUR_STEPS, check_solution};
+pub use example::{Solution, check_solution};
 pub use link_replay::{LinkReplay, Replay};
 pub use options::{OPTIONS, parse_election_timeout, parse_nodes, parse_seed, parse_writes, read_options};
 pub use player::Player;
@@ -145,8 +145,6 @@ enum Feedback {
     },
     /// The followed write will make no progress soon.
     WriteIsStuck,
-    /// In the tour, the user tried to write while there was no leader.
-    WroteTooEarly,
 }
 
 impl Session {

@@ -31,7 +31,6 @@ impl Session {
 
         // Fill in the panels' fields, which the ring's view leaves empty.
         let open_example = self.example.open();
-        let wrote_too_early = self.feedback == Feedback::WroteTooEarly;
         let playhead = &self.bench.playhead;
         let view = SessionView {
             ring_only: false,
@@ -46,7 +45,7 @@ impl Session {
                 .map(|faults| faults.counts(playhead.timeline())),
             next_write: self.requests().next_write(),
             next_read: self.requests().next_read(),
-            example: open_example.map(|example| example.view(playhead, wrote_too_early)),
+            example: open_example.map(|example| example.view(playhead)),
             practice: self.practice(),
             ..ring
         };

@@ -7,7 +7,7 @@
 use std::rc::Rc;
 use std::sync::OnceLock;
 
-use playground_model::example::{Chapter, Example, Stop, TOUR};
+use playground_model::example::{Chapter, Example, Stop};
 use playground_model::exercise::Exercise;
 use playground_model::library::Library;
 use playground_model::rules::rule_texts;
@@ -136,8 +136,7 @@ fn example_per_language(included: &Included) -> ExamplePerLanguage {
         _ => None,
     };
     let mut examples = Lang::ALL.map(|lang| history.to_example(&scenario, lang));
-    // The tour explains no-ops in a note of its own.
-    let is_about_no_ops = included.name == TOUR || mentions_no_ops(&examples[Lang::En.index()]);
+    let is_about_no_ops = mentions_no_ops(&examples[Lang::En.index()]);
     for (example, lang) in examples.iter_mut().zip(Lang::ALL) {
         example.id = included.name.into();
         if !is_about_no_ops {

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use playground_session::model::example::{Example, TOUR};
+use playground_session::model::example::Example;
 use playground_session::session::Action;
 use playground_text::{Text, examples as words, lesson};
 use yew::prelude::*;
@@ -68,8 +68,8 @@ fn forward_buttons(props: &Props) -> Html {
             { next_stop_button(props) }
         } else if continues_lesson {
             { button(Some("primary"), &lesson::next_moment(), LessonIntent::Forward, ui) }
-        } else {
-            { for suggestion_buttons(props) }
+        } else if let Some((label, example)) = suggested_next(props) {
+            { button(Some("primary"), &label, open_example(example), ui) }
         }
     }
 }
@@ -85,7 +85,7 @@ fn next_stop_button(props: &Props) -> Html {
     } else {
         words::next()
     };
-    // In the tour, the reader advances by acting, so the button is not emphasized.
+    // In a tour, the reader advances by acting, so the button is not emphasized.
     let class = (!open.is_tour()).then_some("primary");
     button(class, &label, Action::NextLine, ui)
 }
@@ -94,38 +94,25 @@ fn open_example(example: Rc<Example>) -> Action {
     Action::OpenExample { example, stop: 0 }
 }
 
-/// A button for each suggested example. The first one is emphasized.
-fn suggestion_buttons(props: &Props) -> Vec<Html> {
-    let mut buttons = Vec::new();
-    for (label, example) in suggested_next(props) {
-        let class = buttons.is_empty().then_some("primary");
-        buttons.push(button(class, &label, open_example(example), &props.ui));
-    }
-    buttons
-}
-
-/// The examples to suggest next, each with its button's label.
-fn suggested_next(props: &Props) -> Vec<(Text, Rc<Example>)> {
+/// The example to suggest next, with its button's label.
+fn suggested_next(props: &Props) -> Option<(Text, Rc<Example>)> {
     let example = &props.open.example;
     if let Some(variant) = &example.with_rule {
-        return vec![(words::same_with_rule(), variant.clone())];
+        return Some((words::same_with_rule(), variant.clone()));
     }
 
     // An example that is embedded in an article does not lead on to other topics.
     let library = match &props.library {
         Some(library) if !props.is_in_article => library,
-        _ => return Vec::new(),
+        _ => return None,
     };
 
-    // At the end of a course, offer the tour and the first example that breaks a rule.
     if library.course_that_ends_with(&example.id).is_some() {
-        let tour = library.find(TOUR).map(|tour| (words::now_the_tour(), tour));
-        let rules = library.first_with_rule().map(|rule| (words::what_breaks_next(), rule));
-        return tour.into_iter().chain(rules).collect();
+        return Some((words::what_breaks_next(), library.first_with_rule()?));
     }
 
-    let next = library.after(&example.id);
-    Vec::from_iter(next.map(|next| (words::next_example(&next.title), next)))
+    let next = library.after(&example.id)?;
+    Some((words::next_example(&next.title), next))
 }
 
 /// Opens the variant of this example with its rule switched off.

@@ -4,7 +4,6 @@
 
 use playground_session::lesson::{HandIn, LessonProgress};
 use playground_session::model::example::OpenExample;
-use playground_session::model::exercise::Hint;
 use playground_session::model::practice::Attempt;
 use playground_session::model::{PartSet, Role, Scene, ServerView};
 use playground_session::view::narration;
@@ -66,16 +65,10 @@ pub(crate) fn example_props(page: &Page, open: OpenExample) -> example::Props {
     example::Props {
         lines: page.scene.lines.clone(),
         subtitle,
-        news: if open.hint == Some(Hint::Watch) {
-            Line::of(page.scene, page.ui.locale)
-        } else {
-            None
-        },
         open,
         percents: practice.goals,
         guess: practice.guess,
         library: page.library.cloned(),
-        logs: (!page.shows_logs()).then(|| page.scene.logs.clone()),
         lesson_has_next: page.panels.current_lesson().is_some_and(LessonProgress::has_next),
         can_edit: page.appearance.can_edit(),
         is_in_article: page.appearance.show != PartSet::ALL,

@@ -23,6 +23,7 @@ pub(crate) fn examples(page: &Page) -> Part {
         has_failed: page.has_library_failed,
         query: page.panels.query.clone(),
         open: page.scene.example.as_ref().map(|open| open.example.id.clone()),
+        tour_step: page.panels.tour_step,
         solved: read_solved_puzzles(page),
         can_restore_progress: page.library.is_some() && Solved::can_restore(),
         ui: page.ui.clone(),
@@ -142,7 +143,7 @@ pub(crate) fn rule_off(page: &Page) -> Option<Part> {
     (is_free_play && page.appearance.is_full_page).then(|| Part::new(rule_off::view, (rule, page.ui.clone())))
 }
 
-/// Whether a puzzle or the tour is open.
+/// Whether a puzzle or a tour is open.
 fn has_task(page: &Page) -> bool {
     let open = page.scene.example.as_ref();
     open.is_some_and(|open| open.kind != ExampleKind::Plain)

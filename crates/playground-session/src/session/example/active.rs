@@ -289,7 +289,7 @@ impl ActiveExample {
         bench.playhead.jump_to(moment);
     }
 
-    /// Called when the user presses Play. Playback then pauses at the next caption, except in the tour.
+    /// Called when the user presses Play. Playback then pauses at the next caption, except in a tour.
     pub(crate) fn play(&mut self, bench: &mut Workbench) {
         self.leave_task_to_user(bench);
         self.run_if_playing(bench);

@@ -1,4 +1,4 @@
-//! The goals of a caption, in the tour or in a puzzle.
+//! The goals of a caption, in a tour or in a puzzle.
 //!
 //! Whether they are met depends only on the recording and the cursor, so undo, seeking and branches need no special
 //! handling.

@@ -1,6 +1,6 @@
-//! Examples, the tour and puzzles.
+//! Examples, tours and puzzles.
 //!
-//! `active` runs an example from caption to caption. A caption can set a `task` with `goals`. In the `tour`, meeting
+//! `active` runs an example from caption to caption. A caption can set a `task` with `goals`. In a tour, meeting
 //! them leads to the next caption, and in a `puzzle` it ends the attempt. A puzzle also has `limits` on the user's
 //! moves, and a `forecast` of where they lead.
 
@@ -11,7 +11,6 @@ mod limits;
 mod puzzle;
 mod task;
 mod tie;
-mod tour;
 
 use raft_sim::{Config, Timeline};
 
@@ -20,7 +19,6 @@ pub(crate) use active::ActiveExample;
 pub(crate) use goals::solved_before;
 pub(crate) use puzzle::PuzzleAttempt;
 pub use puzzle::{Solution, check_solution};
-pub use tour::TOUR_STEPS;
 
 #[derive(Debug, Default)]
 #[allow(clippy::large_enum_variant, reason = "a session has only one")]

@@ -4,7 +4,6 @@
 //! example through a question in the list of examples, whose [`Answer`] is then shown above the caption.
 
 use playground_model::example::{OpenExample, Stop};
-use playground_model::exercise::Hint;
 use playground_model::practice::Practice;
 use raft_sim::Timeline;
 
@@ -33,8 +32,8 @@ impl ActiveExample {
         self.answer = (question < self.example.questions.len()).then_some(Answer { stop_number, question });
     }
 
-    /// The example as the page shows it. `wrote_too_early` means that the user tried to write without a leader.
-    pub(crate) fn view(&self, playhead: &Playhead, wrote_too_early: bool) -> OpenExample {
+    /// The example as the page shows it.
+    pub(crate) fn view(&self, playhead: &Playhead) -> OpenExample {
         let timeline = playhead.timeline();
         let address = match self.attempt() {
             Some(attempt) => attempt.address(),
@@ -54,16 +53,7 @@ impl ActiveExample {
             kind: self.kind,
             // A puzzle stays at its caption throughout the user's attempt.
             is_at_stop: is_at_stop || self.attempt().is_some(),
-            hint: self.hint(playhead, wrote_too_early),
-            subject: self.tour_step().and_then(|step| step.subject),
-        }
-    }
-
-    /// What the user should do next, in a puzzle or in the tour.
-    fn hint(&self, playhead: &Playhead, wrote_too_early: bool) -> Option<Hint> {
-        match self.attempt() {
-            Some(attempt) => attempt.hint(playhead),
-            None => self.tour_step().map(|step| step.hint(playhead, wrote_too_early)),
+            hint: self.attempt().and_then(|attempt| attempt.hint(playhead)),
         }
     }
 

@@ -10,15 +10,14 @@
 
 use std::rc::Rc;
 
+use playground_model::Selection;
 use playground_model::example::ExampleKind;
-use playground_model::{Action, Selection};
-use raft_sim::{Moment, Timeline, World};
+use raft_sim::{Moment, Timeline};
 
 use super::ActiveExample;
 use crate::session::example::goals::Goals;
 use crate::session::example::puzzle::PuzzleAttempt;
 use crate::session::example::task::Task;
-use crate::session::example::tour::{self, TourStep};
 use crate::session::workbench::Workbench;
 
 impl ActiveExample {
@@ -40,14 +39,9 @@ impl ActiveExample {
         Some(attempt)
     }
 
-    /// Whether a tour, built in or custom, is waiting for the user.
+    /// Whether a tour is waiting for the user.
     pub(crate) fn is_at_tour_step(&self) -> bool {
         self.kind == ExampleKind::Tour && !self.is_running
-    }
-
-    /// Whether the action is a client request that would stall the built-in tour, because no leader is elected yet.
-    pub(crate) fn is_too_early_for(&self, action: &Action, world: &World) -> bool {
-        self.tour_step().is_some() && tour::is_too_early_for(action, world)
     }
 
     pub(crate) fn show_hint(&mut self) {
@@ -130,13 +124,5 @@ impl ActiveExample {
         let stop = if is_last { None } else { self.shown_stop() };
         let goals = stop.and_then(|stop| Goals::of(stop, timeline.recording(), timeline.moment()));
         self.task = goals.map(|goals| Task::TourStep(Box::new(goals)));
-    }
-
-    /// The hints for the current step. `None` unless the built-in tour is waiting for the user.
-    pub(super) fn tour_step(&self) -> Option<&'static TourStep> {
-        if !self.is_at_tour_step() {
-            return None;
-        }
-        TourStep::of(&self.example, self.reached)
     }
 }

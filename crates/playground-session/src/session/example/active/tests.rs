@@ -230,54 +230,78 @@ fn scrubbing_the_timeline_changes_the_caption() {
     assert_eq!(example_on_screen(&mut session).reached, 0);
 }
 
-/// Carries out the actions at step `expected`, plays if necessary, and checks that the tour goes on to the next step.
-fn complete_tour_step(session: &mut Session, expected: usize, actions: &[Action]) {
-    assert_eq!(example_on_screen(session).reached, expected);
-    for action in actions {
-        session.update(action.clone());
+/// What the tour's caption at a step asks for.
+fn tour_actions(session: &mut Session, step: usize) -> Vec<Action> {
+    let scene = session.scene();
+    let followers = scene.servers.iter().filter(|server| server.role == Role::Follower);
+    let crash = |server| Action::Crash { server };
+    match step {
+        1 | 2 => Vec::new(),
+        3 => vec![Action::WriteNext],
+        4 => vec![crash(scene.leader.unwrap())],
+        5 => vec![Action::Restart {
+            server: scene.situation.down[0],
+        }],
+        6 => vec![Action::Partition(Preset::LeaderInMinority), Action::WriteNext],
+        7 => vec![Action::WriteNext, Action::Do(Command::HealAll)],
+        _ => {
+            let crashes = followers.take(3).map(|server| crash(server.id));
+            crashes.chain([Action::WriteNext]).collect()
+        }
     }
-    if example_on_screen(session).reached == expected {
-        session.update(Action::Play);
-        play_until_paused(session);
-    }
-    assert_eq!(example_on_screen(session).reached, expected + 1);
-    assert!(!example_on_screen(session).has_left);
 }
 
-/// Does what the captions ask for, as a visitor would.
+/// Does what the captions ask for, and presses Write `writes` more times at `early_step`, before playing on.
+fn take_tour(library: &Library, early_step: usize, writes: usize) {
+    let mut session = open(library, "tour", 0);
+    play_until_paused(&mut session);
+    let stops = example_on_screen(&mut session).example.stops.len();
+    loop {
+        let step = example_on_screen(&mut session).reached;
+        if step == stops {
+            return;
+        }
+        let case = format!("step {step}, after {writes} writes at step {early_step}");
+        if step == 7 {
+            let scene = session.scene();
+            let leaders = scene.servers.iter().filter(|server| server.role == Role::Leader);
+            let old = leaders.map(|server| server.id).find(|&id| Some(id) != scene.leader);
+            let mut calls = scene.clients.iter().filter_map(|client| client.call.as_ref());
+            assert!(calls.any(|call| Some(call.asked) == old), "no client waits: {case}");
+        }
+
+        let from_us = session.now_us();
+        let extra = vec![Action::WriteNext; if step == early_step { writes } else { 0 }];
+        for action in [tour_actions(&mut session, step), extra].concat() {
+            session.update(action);
+        }
+        session.update(Action::Play);
+        while example_on_screen(&mut session).reached == step {
+            assert!(
+                session.is_playing() && session.now_us() < from_us + 3_000_000,
+                "stalled: {case}"
+            );
+            session.tick(250_000);
+        }
+        assert!(
+            !session.is_playing() && !example_on_screen(&mut session).has_left,
+            "{case}"
+        );
+    }
+}
+
 #[test]
 fn the_tour_advances_when_the_visitor_acts() {
+    take_tour(&library(Lang::En), 1, 0);
+}
+
+/// Four writes keep all of the user's clients busy. At step 4, they go to the crashed leader.
+#[test]
+fn no_early_write_stalls_the_tour() {
     let library = library(Lang::En);
-    let mut session = open(&library, "tour", 0);
-    play_until_paused(&mut session);
-
-    // Watch the first two steps, and then write.
-    complete_tour_step(&mut session, 1, &[]);
-    complete_tour_step(&mut session, 2, &[]);
-    complete_tour_step(&mut session, 3, &[Action::WriteNext]);
-
-    // Crash the leader and restart it.
-    let leader = session.scene().leader.unwrap();
-    complete_tour_step(&mut session, 4, &[Action::Toggle { server: leader }]);
-    complete_tour_step(&mut session, 5, &[Action::Toggle { server: leader }]);
-
-    // Write during a partition, and then heal it.
-    complete_tour_step(
-        &mut session,
-        6,
-        &[Action::Partition(Preset::LeaderInMinority), Action::WriteNext],
-    );
-    complete_tour_step(&mut session, 7, &[Action::WriteNext, Action::Do(Command::HealAll)]);
-
-    // Crash three of the five servers, and write without a majority.
-    let followers: Vec<u64> = session
-        .scene()
-        .servers
-        .iter()
-        .filter(|server| server.role == Role::Follower)
-        .map(|server| server.id)
-        .collect();
-    let mut actions: Vec<Action> = followers[..3].iter().map(|&server| Action::Crash { server }).collect();
-    actions.push(Action::WriteNext);
-    complete_tour_step(&mut session, 8, &actions);
+    for step in 1..=8 {
+        for writes in [1, 4] {
+            take_tour(&library, step, writes);
+        }
+    }
 }
