@@ -12,7 +12,7 @@ import { readList } from "../../web/teaching/class/list.js";
 import { namesDiffer } from "../../web/teaching/class/names.js";
 import { buildReport, summarize } from "../../web/teaching/class/report.js";
 import { resultsOf } from "../../web/teaching/class/results.js";
-import { inOrder, startingWith, t } from "../support/texts.mjs";
+import { inOrder, startingWith, t, zh } from "../support/texts.mjs";
 import { FREE_TEXTS } from "./class/free-text.mjs";
 import { IDENTITIES } from "./class/identities.mjs";
 import { CHATS, EXPORTS } from "./class/systems.mjs";
@@ -334,20 +334,40 @@ isolated("a file that is not UTF-8 keeps its names, and its encoding can be corr
   const { host } = await Playground.open(page, "index.html");
   const dialog = host.getByRole("dialog");
   const csvOf = (names) => names.map((name) => `${name},${ONE_MOVE}\r\n`).join("");
-  const namesInGbk = ["\xc0\xee\xb7\xbc", "\xc0\xee\xab\x68"];
+  const namesInGbk = ["\xcd\xf5\xce\xb0", "\xc0\xee\xb7\xbc", "\xd5\xc5\xc3\xf4", "\xc1\xf5\xd1\xf3"];
   const namesInWindows1252 = ["J\xf6rg M\xfcller", "Ren\xe8"];
 
   await dropFile(page, csvOf(namesInGbk));
-  await expect(dialog.locator("tbody tr")).toContainText([
-    inOrder("李芳", t("class.solved"), t("class.obvious_twins", 1)),
-    inOrder("李玥", t("class.solved")),
-  ]);
+  await expect(dialog.locator("tbody tr")).toContainText(["王伟", "李芳", "张敏", "刘洋"]);
 
   await dropFile(page, csvOf(namesInWindows1252));
   await expect(dialog.locator("tbody tr")).toContainText(["Jörg Müller", "Renè"]);
 
   await dialog.getByLabel(t("class.guessed_encoding")).selectOption("windows-1250");
   await expect(dialog.locator("tbody tr")).toContainText(["Jörg Müller", "Renč"]);
+});
+
+isolated("the Chinese page recognizes GBK from a single name", async ({ page }) => {
+  const { host } = await Playground.open(page, "index.html?lang=zh");
+  await dropFile(page, `\xc0\xee\xab\x68,${ONE_MOVE}\r\n\xc0\xee\xab\x68,${ONE_MOVE}\r\n`);
+
+  await expect(host.getByRole("dialog").locator("tbody tr")).toContainText(["李玥"]);
+  await expect(host.getByLabel(zh("class.guessed_encoding"))).toHaveValue("GBK");
+});
+
+isolated("a list in UTF-16 needs its byte order mark, but not the detector", async ({ page }) => {
+  const requested = [];
+  page.on("request", (request) => requested.push(request.url()));
+  const { host } = await Playground.open(page, "index.html");
+  const list = `王伟\t${ONE_MOVE}\r\n李芳\t${ONE_MOVE}\r\n`;
+
+  await dropFile(page, Buffer.from(list, "utf16le").toString("latin1"));
+  await expect(host.getByRole("alert")).toContainText(t("problems.null_bytes"));
+
+  await dropFile(page, Buffer.from(`\ufeff${list}`, "utf16le").toString("latin1"));
+  await expect(host.getByRole("dialog").locator("tbody tr")).toContainText(["王伟", "李芳"]);
+  await expect(host.getByLabel(t("class.guessed_encoding"))).toHaveCount(0);
+  expect(requested.filter((url) => url.includes("encoding"))).toEqual([]);
 });
 
 isolated("a student counts once, with the best link, and 1,000 rows are shown in portions", async ({ page }) => {

@@ -236,14 +236,14 @@ export interface TraceSource {
 /** A file whose type the program has to detect. */
 export interface ShortFile {
   bytes: Uint8Array;
-  /** The label of the file's most likely encoding, if it is not Unicode. */
-  guess: string;
+  /** The decoded bytes. */
+  text: string;
+  /** The label of the encoding, if the file is not Unicode. */
+  guessedEncoding?: string;
   /** Whether the class list is open, so that any text is meant for it. */
   isClassList: boolean;
   /** Whether the name ends in `.raft`. */
   hasScenarioName?: boolean;
-  /** Decodes the file. Throws if it is not valid in that encoding. */
-  decode(label: string): string;
   scenario(text: string): unknown;
   /** Called if the file is not a scenario. The text may contain a link; it is empty for a trace. */
   other(text: string, guessedEncoding?: string): unknown;

@@ -22,9 +22,9 @@ extern "C" fn buffer(len: usize) -> *mut u8 {
 
 /// Replaces the file with the name of its encoding, and returns the name's length.
 #[unsafe(no_mangle)]
-extern "C" fn guess() -> usize {
+extern "C" fn guess(expects_chinese: bool) -> usize {
     BUFFER.with_borrow_mut(|buffer| {
-        *buffer = crate::guess(buffer).into();
+        *buffer = crate::guess(buffer, expects_chinese).name().into();
         buffer.len()
     })
 }

@@ -1,54 +1,102 @@
-//! Guesses the encoding of a text that is not Unicode, with Firefox's detector.
+//! Turns a file's bytes into text. Unicode is decoded as the Encoding Standard says, and any other encoding is guessed
+//! by Firefox's detector.
 //!
-//! The detector's tables are large, so the page loads this crate as a separate WebAssembly file, and only when the user
-//! opens such a text.
+//! The page does the same in `web/element/opening/encoding.js`, with the browser's decoder. The detector's tables are
+//! large, so the page loads this crate as a separate WebAssembly file, and only when it needs a guess.
 
 #[cfg(target_family = "wasm")]
 mod exports;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{EUC_JP, ISO_8859_2, WINDOWS_1250, WINDOWS_1252, WINDOWS_1254, WINDOWS_1257};
+use encoding_rs::{Encoding, UTF_8};
 
-/// With fewer non-ASCII bytes than this, the detector cannot tell the non-Latin scripts apart.
-const EVIDENCE_BYTES_MIN: usize = 20;
+#[derive(Debug, PartialEq)]
+pub struct DecodedFile {
+    /// Has U+FFFD in place of invalid bytes.
+    pub text: String,
+    /// The encoding's name, if the file is not Unicode. The user should be told.
+    pub guessed_encoding: Option<&'static str>,
+}
 
-/// The name of the likeliest encoding, as in the Encoding Standard.
-pub fn guess(bytes: &[u8]) -> &'static str {
+/// Decodes UTF-8, or UTF-16 with a byte order mark, or else the likeliest other encoding.
+pub fn decode(bytes: &[u8]) -> DecodedFile {
+    let is_unicode = Encoding::for_bom(bytes).is_some() || str::from_utf8(bytes).is_ok();
+    let guessed = (!is_unicode).then(|| guess(bytes, false));
+    // A byte order mark overrides the encoding.
+    let (text, ..) = guessed.unwrap_or(UTF_8).decode(bytes);
+    DecodedFile {
+        text: text.into_owned(),
+        guessed_encoding: guessed.map(Encoding::name),
+    }
+}
+
+/// The detector takes its hint as a top-level domain. With `expects_chinese`, it recognizes GBK from a single name, but
+/// also mistakes most other encodings for GBK.
+fn guess(bytes: &[u8], expects_chinese: bool) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
     detector.feed(bytes, true);
-    let likeliest = detector.guess(None, Utf8Detection::Deny);
-    let is_latin = [WINDOWS_1252, WINDOWS_1250, WINDOWS_1254, WINDOWS_1257, ISO_8859_2].contains(&likeliest);
-    let has_little_evidence = bytes.iter().filter(|byte| !byte.is_ascii()).count() < EVIDENCE_BYTES_MIN;
-    // In doubt, guess again as if the text came from a `.cn` site, because Chinese is the playground's second language.
-    // EUC-JP is always doubtful: it resembles GBK, and no spreadsheet saves it.
-    let is_doubtful = likeliest == EUC_JP || (has_little_evidence && !is_latin);
-    match is_doubtful {
-        true => detector.guess(Some(b"cn"), Utf8Detection::Deny).name(),
-        false => likeliest.name(),
-    }
+    detector.guess(expects_chinese.then_some(b"cn"), Utf8Detection::Deny)
 }
 
 #[cfg(test)]
 mod tests {
-    use encoding_rs::Encoding;
+    use encoding_rs::{BIG5, EUC_KR, GBK, SHIFT_JIS, WINDOWS_1250, WINDOWS_1251, WINDOWS_1252};
+
+    use super::*;
+
+    fn class_list(students: &str) -> String {
+        let row = |student| format!("{student},https://example.org/#puzzle=a-tie\r\n");
+        students.split(' ').map(row).collect()
+    }
 
     #[test]
-    fn class_lists_are_recognized() {
-        for (name, students) in [
-            ("GBK", "王伟 李芳"),
-            ("GBK", "李玥 王珺"),
-            ("GBK", "张堃 李玥 刘喆 陈旻 黄燚 赵磊 孙悦"),
-            ("Big5", "陳志明 林雅婷 黃淑芬 張家豪 王怡君"),
-            ("Shift_JIS", "山田太郎 佐藤花子 鈴木一郎 高橋健 田中美咲"),
-            ("EUC-KR", "김민준 이서연 박지훈 최수아"),
-            ("windows-1252", "Jörg José Zoë"),
-            ("windows-1250", "Dvořák Tomáš Černý Kateřina"),
-            ("windows-1251", "Петров Смирнова Кузнецов Олег"),
+    fn unicode_needs_no_guess() {
+        let text = "标题: 选举\n";
+        let marked = format!("\u{feff}{text}");
+        for bytes in [
+            text.as_bytes().to_vec(),
+            marked.as_bytes().to_vec(),
+            marked.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            marked.encode_utf16().flat_map(u16::to_be_bytes).collect(),
         ] {
-            let row = |student| format!("{student},https://example.org/#puzzle=a-tie\r\n");
-            let list: String = students.split(' ').map(row).collect();
-            let (bytes, ..) = Encoding::for_label(name.as_bytes()).unwrap().encode(&list);
-            assert_eq!(super::guess(&bytes), name, "{students}");
+            let file = decode(&bytes);
+            assert_eq!((&*file.text, file.guessed_encoding), (text, None));
+        }
+    }
+
+    #[test]
+    fn a_damaged_file_keeps_the_encoding_of_its_byte_order_mark() {
+        for bytes in [&b"\xef\xbb\xbfZo\xeb"[..], b"\xff\xfeZ\0o\0\xeb"] {
+            let file = decode(bytes);
+            assert_eq!((&*file.text, file.guessed_encoding), ("Zo\u{fffd}", None));
+        }
+    }
+
+    #[test]
+    fn other_encodings_are_guessed() {
+        for (encoding, text) in [
+            (GBK, "title: 选举".to_owned()),
+            (GBK, "标题: 选举\n说明: 你好。\nat 0 ms: crash S1\n".to_owned()),
+            (BIG5, "標題: 選舉\nat 0 ms: crash S1\n".to_owned()),
+            (WINDOWS_1252, "title: Déjà vu".to_owned()),
+            (WINDOWS_1252, "title: S1’s log".to_owned()),
+            (GBK, class_list("张堃 李玥 刘喆 陈旻 黄燚 赵磊 孙悦")),
+            (BIG5, class_list("陳志明 林雅婷 黃淑芬 張家豪 王怡君")),
+            (SHIFT_JIS, class_list("山田太郎 佐藤花子 鈴木一郎 高橋健 田中美咲")),
+            (EUC_KR, class_list("김민준 이서연 박지훈 최수아")),
+            (WINDOWS_1252, class_list("Jörg José Zoë")),
+            (WINDOWS_1250, class_list("Dvořák Tomáš Černý Kateřina")),
+            (WINDOWS_1251, class_list("Петров Смирнова Кузнецов Олег")),
+        ] {
+            let file = decode(&encoding.encode(&text).0);
+            assert_eq!((file.text, file.guessed_encoding), (text, Some(encoding.name())));
+        }
+    }
+
+    #[test]
+    fn the_hint_settles_a_list_of_few_chinese_names() {
+        for students in ["李玥", "王伟 李芳", "李玥 王珺"] {
+            assert_eq!(guess(&GBK.encode(&class_list(students)).0, true), GBK, "{students}");
         }
     }
 }

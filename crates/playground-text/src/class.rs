@@ -16,8 +16,8 @@ crate::texts! {
     not_a_puzzle = "This is not a complete link to a puzzle or a task, so each link is checked against its own puzzle.", "这不是完整的谜题或作业链接，暂按各链接自带的谜题来判。";
     judged_against(title: &str) = "All links are judged against “{title}”.", "所有链接都按“{title}”来判。";
     guessed_encoding = "The file is not UTF-8, so its encoding is a guess. If the names look wrong, choose another:", "文件不是 UTF-8 编码，现按推测的编码读取。如果姓名是乱码，请换一种：";
-    not_text(name: &str) = "{name} is not a text file of up to 2 MB. Save your spreadsheet as CSV, or copy its rows and paste them here.",
-        "{name} 不是文本文件，或者超过了 2 MB。请把表格另存为 CSV，或者复制其中的各行，粘贴到这里。";
+    not_text(name: &str) = "{name} is not a text file of up to 2 MB, or is UTF-16 without a byte order mark. Save your spreadsheet as CSV, or copy its rows and paste them here.",
+        "{name} 不是文本文件、超过了 2 MB，或者是不带 BOM 的 UTF-16。请把表格另存为 CSV，或者复制其中的各行，粘贴到这里。";
     list = "Names and links", "姓名和链接";
     close = "Close", "关闭";
     reading = "Reading the list…", "正在读取……";

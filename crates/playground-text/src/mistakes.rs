@@ -105,9 +105,8 @@ crate::texts! {
     pdf = "the file is a PDF", "这是 PDF 文档";
     utf_32 = "the file is saved as UTF-32", "文件的编码是 UTF-32";
     empty_file = "the file is empty", "文件是空的";
-    null_byte = "the file is damaged: it contains a null byte; retype the line", "文件已损坏，其中有空字节；请重新输入这一行";
-    invalid_encoding(encoding: &str) = "the file is damaged: part of it is not valid {encoding}; save it as UTF-8",
-        "文件已损坏，有一部分不是 {encoding} 编码；请另存为 UTF-8";
+    null_byte = "the file has a null byte, so it is damaged or is UTF-16 without a byte order mark; retype the line, or save the file as UTF-8",
+        "文件中有空字节，可能已损坏，也可能是不带 BOM 的 UTF-16；请重新输入这一行，或另存为 UTF-8";
     unreadable(line: &str) = "\"{line}\" has characters that cannot be read; save the file as UTF-8",
         "“{line}”中有无法识别的字符；请另存为 UTF-8";
 

@@ -66,6 +66,8 @@ crate::texts! {
     no_png(needed: &str) = "This page cannot create a PNG because its Content Security Policy lacks “{needed}”. Save as SVG instead.",
         "这个网页不允许生成 PNG：它的内容安全策略缺少“{needed}”。可以改存为 SVG。";
     bad_file(why: crate::Text) = "This cannot be opened as a scenario: {why}", "无法打开。按场景文件读取时出错：{why}";
+    null_bytes = "This file has null bytes, so it is not plain text or is UTF-16 without a byte order mark. Save it as text or CSV in UTF-8.",
+        "这个文件中有空字节，可能不是纯文本，也可能是不带 BOM 的 UTF-16。请另存为 UTF-8 编码的文本或 CSV。";
     too_many_commands(why: crate::Text) = "The script’s commands don’t fit into a recording: {why}.", "脚本的命令太多，历史记录里放不下：{why}。";
     guessed_encoding(encoding: &str) = "This file is not UTF-8, so its encoding was guessed: {encoding}. If its text looks wrong, save it as UTF-8.",
         "这个文件不是 UTF-8 编码，已按推测的 {encoding} 读取。如果出现乱码，请另存为 UTF-8。";

@@ -1,7 +1,7 @@
 //! Detects the type of an opened file. The scenario parser goes first, because a scenario can quote JSON and links.
 
 use playground_text::{Text, problems};
-use raft_scenario::{Decoder, Scenario, decode};
+use raft_scenario::{Scenario, check_file};
 
 /// The JSON fields that name the server in a trace's events.
 const TRACE_FIELDS: [&str; 2] = ["\"server\"", "\"nid\""];
@@ -24,32 +24,21 @@ pub enum OpenedFile {
 impl OpenedFile {
     /// Like [`OpenedFile::identify`], for a file that was dropped on the class list. Any text is `Other`, and so is
     /// anything else, but without a text.
-    pub fn as_text(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> (OpenedFile, Option<String>) {
-        let (text, guessed_encoding) = match decode(bytes, decoder, guess) {
-            Ok(decoded) => (decoded.text, decoded.is_guess.then_some(decoded.encoding)),
-            // The links are ASCII, and a damaged name matches nothing.
-            Err(_) => (String::from_utf8_lossy(bytes).into_owned(), None),
-        };
+    pub fn as_text(text: String) -> OpenedFile {
         let is_document = DOCUMENT_MARKS.iter().any(|mark| text.contains(mark));
         if is_document || text.contains(ARCHIVE_MARKS) || text.contains('\0') {
-            return (OpenedFile::Other(String::new()), None);
+            return OpenedFile::Other(String::new());
         }
-        (OpenedFile::Other(text), guessed_encoding)
+        OpenedFile::Other(text)
     }
 
-    /// Identifies a file, and also returns its encoding if that had to be guessed. Fails if a scenario or a document
-    /// cannot be decoded. `guess` is the encoding to try if the bytes do not reveal theirs.
-    pub fn identify(bytes: &[u8], decoder: Decoder<'_>, guess: &str) -> Result<(OpenedFile, Option<String>), Text> {
-        let decoded = decode(bytes, decoder, guess);
-        let guessed_encoding = match &decoded {
-            Ok(decoded) if decoded.is_guess => Some(decoded.encoding.clone()),
-            _ => None,
-        };
-        let text = match &decoded {
-            Ok(decoded) => decoded.text.clone(),
-            // The ASCII in an undecodable file is still enough to tell its type.
-            Err(_) => String::from_utf8_lossy(bytes).replace('\0', ""),
-        };
+    /// Identifies a file from its bytes and their decoded text. Fails for a document, and for a scenario or a list of
+    /// links that is not intact text.
+    pub fn identify(bytes: &[u8], text: &str) -> Result<OpenedFile, Text> {
+        let checked = check_file(bytes, text);
+        let has_null_bytes = text.contains('\0');
+        // The ASCII between the null bytes is still enough to tell the file's type.
+        let text = text.replace('\0', "");
 
         let has_trace_events = TRACE_FIELDS.iter().any(|field| text.contains(field));
         // A survey tool's export can have JSON in its header.
@@ -57,18 +46,18 @@ impl OpenedFile {
         let is_document = DOCUMENT_MARKS.iter().any(|mark| text.contains(mark));
 
         // The strongest evidence comes first.
-        let file = match decoded {
-            Ok(_) if Scenario::parse(&text).is_ok() => OpenedFile::Scenario(text),
+        Ok(match checked {
+            Ok(()) if Scenario::parse(&text).is_ok() => OpenedFile::Scenario(text),
             _ if has_trace_events => OpenedFile::Trace,
             // The text looks like a scenario but has mistakes, which are reported when it is opened.
-            Ok(_) if Scenario::is_meant(&text) => OpenedFile::Scenario(text),
+            Ok(()) if Scenario::is_meant(&text) => OpenedFile::Scenario(text),
             // Probably a scenario that was saved in the wrong format or encoding. `why` tells its author so.
             Err(why) if is_document || Scenario::is_meant(&text) => return Err(problems::bad_file(why)),
+            _ if has_null_bytes && has_links => return Err(problems::null_bytes()),
             // The file is JSON or binary, so let the trace reader diagnose it.
             _ if text.contains(ARCHIVE_MARKS) || (text.contains("{\"") && !has_links) => OpenedFile::Trace,
             _ => OpenedFile::Other(text),
-        };
-        Ok((file, guessed_encoding))
+        })
     }
 }
 
@@ -79,12 +68,7 @@ mod tests {
     use super::*;
 
     fn identify(bytes: &[u8]) -> Result<OpenedFile, String> {
-        let decoder = |label: &str, bytes: &[u8]| match label {
-            "UTF-8" => String::from_utf8(bytes.to_vec()).ok(),
-            _ => None,
-        };
-        let file = OpenedFile::identify(bytes, &decoder, "");
-        file.map(|(file, _)| file).map_err(|why| why.text(Lang::Zh))
+        OpenedFile::identify(bytes, &String::from_utf8_lossy(bytes)).map_err(|why| why.text(Lang::Zh))
     }
 
     #[test]
@@ -120,8 +104,16 @@ mod tests {
 
     /// The Chinese errors say "save as UTF-8" and "rich text".
     #[test]
-    fn a_scenario_in_latin_1_or_rtf_is_rejected() {
+    fn a_damaged_or_rtf_scenario_is_rejected() {
         assert!(identify(b"title: D\xe9j\xe0").unwrap_err().contains("请另存为 UTF-8"));
         assert!(identify(b"{\\rtf1 title: t}").unwrap_err().contains("富文本"));
+    }
+
+    #[test]
+    fn utf_16_without_a_byte_order_mark_is_named() {
+        for text in ["title: t\nat 5 ms: crash S2", "王伟,#puzzle=a-tie"] {
+            let bytes: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+            assert!(identify(&bytes).unwrap_err().contains("不带 BOM 的 UTF-16"), "{text}");
+        }
     }
 }

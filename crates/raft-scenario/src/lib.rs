@@ -158,7 +158,7 @@ pub use error::{NameKind, ParseError, ParseErrorKind};
 pub use evaluate::{CountedEvents, Evidence, WaitingClient};
 pub use failure::Failure;
 pub use failure_kind::{Defeat, FailureKind};
-pub use file::{DecodedFile, Decoder, decode};
+pub use file::check_file;
 pub use homework::{before_solution, unsolved, without_solution};
 pub use instruction::{
     AdminRequest, Group, Instruction, LinkChange, LinkEnds, MessageFault, MessageScope, ServerAction,

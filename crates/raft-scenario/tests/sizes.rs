@@ -45,7 +45,7 @@ fn a_line_and_a_scenario_have_limits() {
     // Two lines of the maximum length exceed the limit for the whole scenario.
     let too_large = format!("then\n{longest}\n{longest}");
     assert_eq!(exceeded_limit(&too_large), Some((SizeLimit::Scenario, 1)));
-    let error = raft_scenario::decode(too_large.as_bytes(), &|_, _| None, "").unwrap_err();
+    let error = raft_scenario::check_file(too_large.as_bytes(), &too_large).unwrap_err();
     assert_eq!(error.text(Lang::En), "a scenario can have at most 2 MB");
 }
 

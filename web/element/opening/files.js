@@ -31,12 +31,11 @@ export async function openFile(file, opener) {
   const bytes = await shortContentOf(file);
   if (!bytes) return openAsTrace();
 
-  // The program decodes the bytes, and calls either `scenario` or `other` with the text.
+  // The program detects the type, and calls either `scenario` or `other` with the text.
   return opener.openShortFile({
     bytes,
     isClassList: false,
     hasScenarioName: hasScenarioName(file),
-    decode: decoderOf(bytes),
     scenario: (text) => opener.openScenario(text),
     other(text, encoding) {
       // Each of these opens the text and returns true if it recognizes the format.
@@ -60,7 +59,6 @@ async function openInClassList(file, opener) {
   return opener.openShortFile({
     bytes,
     isClassList: true,
-    decode: decoderOf(bytes),
     scenario: refuse,
     other: (text, encoding) => (text ? opener.openClassList(classFile(text, bytes, encoding)) : refuse()),
   });
@@ -74,9 +72,6 @@ async function shortContentOf(file) {
   const buffer = file.size <= SHORT_FILE_BYTES_MAX && (await file.arrayBuffer().catch(() => undefined));
   return buffer ? new Uint8Array(buffer) : undefined;
 }
-
-/** @type {(bytes: Uint8Array) => (label: string) => string} */
-const decoderOf = (bytes) => (label) => new TextDecoder(label, { fatal: true }).decode(bytes);
 
 /** @type {(text: string, bytes: Uint8Array, encoding?: string) => import("../web.js").ClassFile} */
 const classFile = (text, bytes, encoding) => ({ text, guessed: encoding ? { bytes, encoding } : undefined });

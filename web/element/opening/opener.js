@@ -15,7 +15,7 @@ import loadingTexts from "texts:loading";
 
 import { linkedExample, linksToTable, queryOptions } from "./address.js";
 import { saveChoice } from "../full-page/choices.js";
-import { guessEncoding } from "./encoding.js";
+import { decodeFile } from "./encoding.js";
 import { addEntry as addHistoryEntry } from "../full-page/history.js";
 import { parseLink, repairLink } from "./link-parser.js";
 import { playsOpening, requestedContent } from "../api/options.js";
@@ -445,13 +445,15 @@ export class Opener {
   }
 
   /**
-   * Lets the program detect the file's type and open it.
-   * @param {Omit<import("../web.js").ShortFile, "guess">} file
+   * Decodes a file, and lets the program detect its type and open it.
+   * @param {Omit<import("../web.js").ShortFile, "text" | "guessedEncoding">} file
    */
   async openShortFile(file) {
     const isLatest = this.#beginRequest();
-    const guess = await guessEncoding(file.bytes);
-    if (isLatest()) this.#instance.playground?.openFile({ ...file, guess });
+    // A class list may have too few names for a guess without a hint. A script has to read alike in every language.
+    const expectsChinese = !file.hasScenarioName && this.#instance.locale.lang.startsWith("zh");
+    const decoded = await decodeFile(file.bytes, expectsChinese);
+    if (isLatest()) this.#instance.playground?.openFile({ ...file, ...decoded });
   }
 
   /** @param {import("../web.js").TraceSource} source */

@@ -1,5 +1,6 @@
 // Reads a figure's `.raft` file, for the `src` attribute and for `raft-playground render`.
 
+import { decodeUnicode } from "./encoding.js";
 import { originOf } from "./link-parser.js";
 
 // `crates/raft-scenario/src/size.rs` has the same limit.
@@ -29,19 +30,9 @@ export async function readScript(stream, words) {
     }
     pieces.push(next.value);
   }
-  const bytes = new Uint8Array(await new Blob(pieces).arrayBuffer());
-  try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch (cause) {
-    throw new TypeError(words("not_unicode"), { cause });
-  }
-}
-
-/** @param {Uint8Array} bytes */
-function encodingOf([first, second]) {
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  if (first === 0xfe && second === 0xff) return "utf-16be";
-  return "utf-8";
+  const text = decodeUnicode(new Uint8Array(await new Blob(pieces).arrayBuffer()));
+  if (text === undefined) throw new TypeError(words("not_unicode"));
+  return text;
 }
 
 /**

@@ -13,8 +13,8 @@ import { columnNames } from "./report.js";
 /** @import { Result } from "./results.js" */
 
 const WINDOWS_ENCODINGS = [874, 1250, 1251, 1252, 1253, 1254, 1255, 1256, 1257, 1258].map((page) => `windows-${page}`);
-/** The encodings that spreadsheets use, depending on the system's language. */
-const ENCODINGS = ["GBK", "Big5", "Shift_JIS", "EUC-KR", ...WINDOWS_ENCODINGS, "macintosh"];
+/** The encodings that spreadsheets use, depending on the system's language. A damaged UTF-8 file is guessed too. */
+const ENCODINGS = ["GBK", "Big5", "Shift_JIS", "EUC-KR", ...WINDOWS_ENCODINGS, "macintosh", "UTF-8"];
 /** A scenario with a goal is a puzzle. */
 const GOAL_HEADING = /^(goal|目标)\s*[:：]/im;
 /** Laying out a table takes time, so a long one is shown in batches. */

@@ -14,9 +14,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Arg, ArgAction, Command, value_parser};
-use encoding_rs::Encoding;
-use playground_text::{Lang, Locale, ServerNames, Text, problems};
-use raft_scenario::{Attempts, Audience, DecodedFile, Findings, Play, Puzzle, Scenario, SizeLimit};
+use playground_text::{Lang, Locale, ServerNames, problems};
+use raft_scenario::{Attempts, Audience, Findings, Play, Puzzle, Scenario, SizeLimit};
 
 /// The usual address of `cargo xtask serve`.
 const PAGE: &str = "http://127.0.0.1:8080/";
@@ -136,7 +135,13 @@ fn load_scenario(options: &Options) -> Result<LoadedScenario, String> {
     let path = &options.file;
     let file = path.display();
     let bytes = read_up_to_limit(path).map_err(|error| format!("cannot read {file}: {error}"))?;
-    let decoded = decode(&bytes).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
+    let decoded = playground_encoding::decode(&bytes);
+    raft_scenario::check_file(&bytes, &decoded.text).map_err(|error| format!("{file}: {}", error.text(Lang::En)))?;
+    // This comes first, because a wrong guess can be the cause of a mistake.
+    if let Some(encoding) = decoded.guessed_encoding {
+        let note = problems::guessed_encoding(encoding).text(Lang::En);
+        warn(&format!("{file}: {note}"));
+    }
     let mut scenario = Scenario::parse(&decoded.text).map_err(|error| {
         let locale = Locale {
             lang: Lang::En,
@@ -149,10 +154,6 @@ fn load_scenario(options: &Options) -> Result<LoadedScenario, String> {
         lang: Lang::En,
         names: presentation.names,
     };
-    if decoded.is_guess {
-        let note = problems::guessed_encoding(&decoded.encoding).text(Lang::En);
-        warn(&format!("{file}: {note}"));
-    }
 
     if options.all_rules {
         scenario = scenario.with_all_rules();
@@ -222,15 +223,6 @@ fn read_up_to_limit(path: &Path) -> std::io::Result<Vec<u8>> {
     let limit = SizeLimit::Scenario.bytes_max() as u64 + 1;
     File::open(path)?.take(limit).read_to_end(&mut bytes)?;
     Ok(bytes)
-}
-
-/// Decodes a file's text, guessing its encoding if necessary.
-fn decode(bytes: &[u8]) -> Result<DecodedFile, Text> {
-    let decoder = |label: &str, bytes: &[u8]| {
-        let (text, had_errors) = Encoding::for_label(label.as_bytes())?.decode_with_bom_removal(bytes);
-        (!had_errors).then(|| text.into_owned())
-    };
-    raft_scenario::decode(bytes, &decoder, playground_encoding::guess(bytes))
 }
 
 /// Escapes terminal control codes and changes of text direction, which a script could contain.
