@@ -11,11 +11,12 @@
 use raft_trace_check::internal::TEST_FAILED;
 use raft_trace_check::{History, check};
 use raft_trace_report::describe_run;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::finding::{Finding, Judged, Judgement, read, timed};
 use crate::recovery::stuck_headline;
-use crate::server::{Error, name};
+use crate::server::Error;
+use crate::trace_line::{Line, Occurrence};
 use crate::world::{Halt, PlayedRun};
 use crate::{blame, lab};
 
@@ -111,7 +112,7 @@ impl Judgement {
     /// report's first line, because the trace alone would not show why the run failed.
     pub(crate) fn trace(&self, played: &PlayedRun) -> String {
         let mut trace = played.trace.clone();
-        let Some(server) = self.noted_at.map(name) else {
+        let Some(server) = self.noted_at else {
             return trace;
         };
         // A run goes on after a violation, but ends at any other failure.
@@ -121,9 +122,8 @@ impl Judgement {
         };
 
         let headline = self.text.lines().next().unwrap_or_default();
-        let event = json!(format!("{TEST_FAILED}{headline}"));
-        let note = format!("{{\"us\":{at_us},\"server\":\"{server}\",\"event\":{event}}}\n");
-        trace.insert_str(offset, &note);
+        let note = Occurrence::Event(format!("{TEST_FAILED}{headline}"));
+        trace.insert_str(offset, &Line::new(at_us, server, Some(note)).to_json());
         trace
     }
 }

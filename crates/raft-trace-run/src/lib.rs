@@ -36,6 +36,7 @@ mod server;
 mod shrink;
 mod stall;
 mod swarm;
+mod trace_line;
 mod world;
 
 pub use finding::Finding;

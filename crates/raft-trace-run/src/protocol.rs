@@ -14,6 +14,7 @@
 pub(crate) use raft_trace_check::describe::short;
 use raft_trace_check::{Role, internal};
 use raft_trace_text::protocol as texts;
+use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::server::{Answer, Entry, Input, Log, Reply};
@@ -21,23 +22,40 @@ use crate::server::{Answer, Entry, Input, Log, Reply};
 /// An answer's fields, for the error about an unknown one. The error's text adds the last field, `wake`.
 const FIELDS: &str = "role, term, vote, log, after, snapshot, commit, save, send, send_early, replies";
 
+/// What the runner writes. If only time has passed, it has no input.
+#[derive(Serialize)]
+struct Call<'a> {
+    us: u64,
+    #[serde(flatten)]
+    input: Option<CallInput<'a>>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "lowercase")]
+enum CallInput<'a> {
+    Start(Value),
+    Receive(&'a Value),
+    Write(u64),
+    Read(u64),
+}
+
 pub(crate) fn write_input(now_us: u64, input: &Input) -> String {
-    let (key, value) = match input {
-        Input::Time => return format!(r#"{{"us":{now_us}}}"#),
-        Input::Receive(message) => return format!(r#"{{"us":{now_us},"receive":{message}}}"#),
-        Input::Write(id) => ("write", json!(id)),
-        Input::Read(id) => ("read", json!(id)),
+    let input = match input {
+        Input::Time => None,
+        Input::Receive(message) => Some(CallInput::Receive(message)),
+        Input::Write(id) => Some(CallInput::Write(*id)),
+        Input::Read(id) => Some(CallInput::Read(*id)),
         Input::Start {
             server,
             servers,
             seed,
             saved,
-        } => (
-            "start",
-            json!({ "server": server, "servers": servers, "seed": seed, "saved": saved }),
-        ),
+        } => {
+            let start = json!({ "server": server, "servers": servers, "seed": seed, "saved": saved });
+            Some(CallInput::Start(start))
+        }
     };
-    format!(r#"{{"us":{now_us},"{key}":{value}}}"#)
+    serde_json::to_string(&Call { us: now_us, input }).expect("all keys are strings")
 }
 
 pub(crate) fn read_answer(line: Value) -> Result<Answer, String> {

@@ -7,10 +7,6 @@
 //! ```text
 //! {"us":180000,"server":"S1","role":"leader"}
 //! ```
-//!
-//! Servers are passed as indexes from 0, so server 0 is written as `S1`.
-
-use std::fmt::{self, Write as _};
 
 use raft_trace_check::Role;
 use serde_json::{Value, json};
@@ -18,6 +14,7 @@ use serde_json::{Value, json};
 use crate::protocol::{read_entry, role_name, write_entries};
 use crate::script::Trigger;
 use crate::server::{Answer, Entry, Log, name};
+use crate::trace_line::{ChangedState, Line, Occurrence, SentMessage};
 
 pub(crate) struct Recorder {
     /// The trace so far.
@@ -41,33 +38,26 @@ pub(crate) struct TracedState {
 }
 
 /// What one answer has changed.
+#[derive(Default)]
 struct Changes {
-    /// The fields for the trace's line, each preceded by a comma.
-    fields: String,
+    state: ChangedState,
     triggers: Vec<Trigger>,
-}
-
-impl Changes {
-    fn add(&mut self, key: &str, value: &Value) {
-        push_field(&mut self.fields, key, value);
-    }
 }
 
 impl Recorder {
     pub(crate) fn new(seed: u64, servers: usize) -> Recorder {
         Recorder {
-            text: format!("{{\"run\":\"seed {seed}\"}}\n"),
+            text: json!({ "run": format!("seed {seed}") }).to_string() + "\n",
             servers: vec![TracedState::default(); servers],
         }
     }
 
-    /// Writes one line. Each field in `fields` must start with a comma.
-    pub(crate) fn write_line(&mut self, at_us: u64, server: usize, fields: impl fmt::Display) {
-        let _ = writeln!(self.text, r#"{{"us":{at_us},"server":"S{}"{fields}}}"#, server + 1);
+    pub(crate) fn write(&mut self, at_us: u64, server: usize, occurrence: Occurrence<'_>) {
+        self.text += &Line::new(at_us, server, Some(occurrence)).to_json();
     }
 
     pub(crate) fn write_note(&mut self, at_us: u64, server: usize, note: &str) {
-        self.write_line(at_us, server, format_args!(r#","event":{}"#, json!(note)));
+        self.write(at_us, server, Occurrence::Event(note.to_owned()));
     }
 
     /// Records a crash. Only the server's log is remembered until it restarts.
@@ -82,9 +72,13 @@ impl Recorder {
     }
 
     /// Writes what an answer has changed in the server's state, and returns the triggers that these changes fire.
-    ///
-    /// `cause` holds the line's leading fields, such as an [`arrival_field`], and may be empty.
-    pub(crate) fn write_state(&mut self, at_us: u64, server: usize, cause: String, answer: &Answer) -> Vec<Trigger> {
+    pub(crate) fn write_state(
+        &mut self,
+        at_us: u64,
+        server: usize,
+        cause: Option<Occurrence<'_>>,
+        answer: &Answer,
+    ) -> Vec<Trigger> {
         let traced = &mut self.servers[server];
         let is_starting = traced.role == Role::Down;
         if is_starting {
@@ -92,43 +86,44 @@ impl Recorder {
         }
 
         // The role and the term come first, because the other updates depend on them.
-        let mut changes = Changes {
-            fields: cause,
-            triggers: Vec::new(),
-        };
+        let mut changes = Changes::default();
         traced.update_role_and_term(answer, &mut changes);
         traced.update_vote(server, answer, &mut changes);
         traced.update_log(answer, is_starting, &mut changes);
         traced.update_commit(answer, &mut changes);
 
-        if !changes.fields.is_empty() {
-            self.write_line(at_us, server, changes.fields);
+        if cause.is_some() || changes.state != ChangedState::default() {
+            let line = Line {
+                state: changes.state,
+                ..Line::new(at_us, server, cause)
+            };
+            self.text += &line.to_json();
         }
         // A server that starts only restores its state, which triggers nothing.
         if is_starting { Vec::new() } else { changes.triggers }
     }
 
-    /// Writes a message, keeping only the fields that the trace format defines.
+    /// Writes a message, keeping only the fields that the trace format defines and that have the right type.
     pub(crate) fn write_message(&mut self, at_us: u64, from: usize, to: usize, id: u64, message: &Value) {
-        let mut line = format!(r#","send":{{"to":"S{}","id":{id}"#, to + 1);
-        for key in ["type", "term", "ok", "index", "index_term", "commit", "entries"] {
-            let value = &message[key];
-            if has_right_type(key, value) {
-                push_field(&mut line, key, value);
-            }
-        }
-        // `entries` is either a count, which the loop has copied, or a list.
-        if let Value::Array(entries) = &message["entries"] {
-            push_field(&mut line, "entries", &self.entries_or_count(from, entries));
-        }
-        line.push('}');
-
-        // `sent_at` is not a time, but the position in the server's code that sent the message.
-        let source = &message["sent_at"];
-        if source.is_string() {
-            push_field(&mut line, "source", source);
-        }
-        self.write_line(at_us, from, line);
+        let sent = SentMessage {
+            to: name(to),
+            id,
+            kind: message["type"].as_str(),
+            term: message["term"].as_u64(),
+            ok: message["ok"].as_bool(),
+            index: message["index"].as_u64(),
+            index_term: message["index_term"].as_u64(),
+            commit: message["commit"].as_u64(),
+            entries: match &message["entries"] {
+                Value::Array(entries) => Some(self.entries_or_count(from, entries)),
+                count => count.as_u64().map(Value::from),
+            },
+        };
+        let line = Line {
+            source: message["sent_at"].as_str(),
+            ..Line::new(at_us, from, Some(Occurrence::Send(sent)))
+        };
+        self.text += &line.to_json();
     }
 
     /// A message's entries are listed only if the sender does not report its log, so that a reader can infer the log.
@@ -140,26 +135,6 @@ impl Recorder {
         }
         json!(entries.len())
     }
-}
-
-/// Whether the value has the type that the trace format requires for this field of a message.
-fn has_right_type(key: &str, value: &Value) -> bool {
-    match key {
-        "type" => value.is_string(),
-        "ok" => value.is_boolean(),
-        _ => value.is_u64(),
-    }
-}
-
-/// Appends a comma and a field to an unfinished JSON object.
-fn push_field(object: &mut String, key: &str, value: &Value) {
-    // Writing to a `String` cannot fail.
-    let _ = write!(object, r#","{key}":{value}"#);
-}
-
-/// The field that says that a message has arrived (`receive`) or is lost (`lose`).
-pub(crate) fn arrival_field(key: &str, from: usize, id: u64) -> String {
-    format!(r#","{key}":{{"from":"S{}","id":{id}}}"#, from + 1)
 }
 
 /// Stores the value, if any. Returns whether it has changed.
@@ -215,7 +190,7 @@ impl TracedState {
             && (role != self.role || has_new_term)
         {
             self.role = role;
-            changes.add("role", &json!(role_name(role)));
+            changes.state.role = Some(role_name(role));
             if role == Role::Leader {
                 changes.triggers.push(Trigger::Elected);
             }
@@ -227,7 +202,7 @@ impl TracedState {
         if has_new_term {
             // Forget the vote, so that `update_vote` writes it again.
             self.vote = None;
-            changes.add("term", &json!(self.term));
+            changes.state.term = self.term;
         }
     }
 
@@ -237,7 +212,7 @@ impl TracedState {
         if !has_new_vote {
             return;
         }
-        changes.add("vote", &json!(self.vote));
+        changes.state.vote = self.vote.clone();
         if let Some(Some(candidate)) = &self.vote
             && *candidate != name(server)
         {
@@ -249,7 +224,7 @@ impl TracedState {
     fn update_log(&mut self, answer: &Answer, is_starting: bool, changes: &mut Changes) {
         let has_new_snapshot = update(&mut self.snapshot, answer.snapshot.as_ref());
         if has_new_snapshot {
-            changes.add("snapshot", &json!(self.snapshot));
+            changes.state.snapshot = self.snapshot;
         }
 
         let Some(log) = &answer.log else { return };
@@ -265,8 +240,8 @@ impl TracedState {
         if after == 0 && log.entries.first().is_some_and(|entry| entry.term == 0) {
             entries[0] = json!({ "term": 0, "index": 1, "value": log.entries[0].value });
         }
-        changes.add("after", &json!(after));
-        changes.add("log", &entries);
+        changes.state.after = Some(after);
+        changes.state.log = Some(entries);
         if self.role != Role::Leader {
             changes.triggers.push(Trigger::Appended);
         }
@@ -278,7 +253,7 @@ impl TracedState {
         if !has_new_commit {
             return;
         }
-        changes.add("commit", &json!(self.commit));
+        changes.state.commit = self.commit;
         if self.role == Role::Leader && self.commit.is_some_and(|commit| commit > old_commit) {
             changes.triggers.push(Trigger::Committed);
         }

@@ -6,13 +6,13 @@
 
 use raft_trace_check::Role;
 use raft_trace_text::story as texts;
-use serde_json::Value;
 
 use super::hosts::{HostTask, SendDelay};
 use super::{Halt, ScheduledEvent, StoryLine, VirtualWorld};
 use crate::clients::RequestKind;
 use crate::script::{Group, NO_SERVERS, NetworkFaults, ScriptStep, StepAction, StepTarget, contains, members};
 use crate::server::{Input, name};
+use crate::trace_line::Occurrence;
 
 /// The duration and the end of a link fault in the story, for as long as its real end is unknown.
 const UNTIL_RESTORED: u64 = u64::MAX;
@@ -226,9 +226,8 @@ impl VirtualWorld<'_, '_> {
             if self.cut[server] != new {
                 self.cut[server] = new;
                 has_changed = true;
-                let names = Value::from(self.names(new));
                 self.recorder
-                    .write_line(self.now_us, server, format_args!(r#","cut":{names}"#));
+                    .write(self.now_us, server, Occurrence::Cut(self.names(new)));
             }
         }
         has_changed

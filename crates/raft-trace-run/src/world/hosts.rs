@@ -21,9 +21,9 @@ use super::link::Link;
 use super::{Decision, Halt, ScheduledEvent, VirtualWorld};
 use crate::clients::ReplyOrigin;
 use crate::cluster::error;
-use crate::recorder::arrival_field;
 use crate::script::{FaultScript, Trigger};
 use crate::server::{Answer, Failure, Input, Reply, name};
+use crate::trace_line::Occurrence;
 
 /// This many alarms in a row, each less than [`BUSY_US`] after the last, count as a busy loop.
 const BUSY_ALARMS_MAX: u64 = 1_000;
@@ -194,7 +194,7 @@ impl VirtualWorld<'_, '_> {
             Err(Failure::Stopped(output)) => {
                 // End the trace with the fatal input and a crash.
                 self.recorder
-                    .write_state(now_us, server, cause_fields(&task), &Answer::default());
+                    .write_state(now_us, server, cause_of(&task), &Answer::default());
                 self.recorder.write_crash(now_us, server);
                 let error = error(server, now_us, &task.input, &texts::stopped(&output));
                 return Err(Halt::Stopped { server, text: error.0 });
@@ -285,7 +285,7 @@ impl VirtualWorld<'_, '_> {
             self.recorder.servers[server].role = Role::Down;
         }
 
-        let cause = cause_fields(&saving.task);
+        let cause = cause_of(&saving.task);
         for trigger in self.recorder.write_state(self.now_us, server, cause, &saving.answer) {
             self.counts.elections += u64::from(trigger == Trigger::Elected);
             self.counts.commits += u64::from(trigger == Trigger::Committed);
@@ -329,13 +329,13 @@ impl VirtualWorld<'_, '_> {
     }
 }
 
-/// The fields of a trace that say why a server was called.
-fn cause_fields(task: &HostTask) -> String {
+/// Why a server was called, for the trace.
+fn cause_of(task: &HostTask) -> Option<Occurrence<'static>> {
     match (&task.input, task.envelope) {
-        (_, Some(Envelope { from, id })) => arrival_field("receive", from, id),
-        (Input::Start { .. }, _) => r#","event":"start""#.to_string(),
-        (Input::Write(id), _) => format!(r#","event":"write {id}""#),
-        (Input::Read(id), _) => format!(r#","event":"read {id}""#),
-        (Input::Time | Input::Receive(_), _) => String::new(),
+        (_, Some(Envelope { from, id })) => Some(Occurrence::Receive { from: name(from), id }),
+        (Input::Start { .. }, _) => Some(Occurrence::Event("start".to_owned())),
+        (Input::Write(id), _) => Some(Occurrence::Event(format!("write {id}"))),
+        (Input::Read(id), _) => Some(Occurrence::Event(format!("read {id}"))),
+        (Input::Time | Input::Receive(_), _) => None,
     }
 }

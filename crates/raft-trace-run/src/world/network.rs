@@ -11,9 +11,9 @@ use super::hosts::{Envelope, HostTask};
 use super::link::Link;
 use super::{Decision, Halt, ScheduledEvent, VirtualWorld};
 use crate::protocol::short;
-use crate::recorder::arrival_field;
 use crate::script::{FaultScript, contains};
 use crate::server::{Input, index_of, name};
+use crate::trace_line::Occurrence;
 
 /// Beyond these limits, the servers are flooding the network. A typical run has about 1,000 messages, with 30 in flight
 /// at a time.
@@ -139,8 +139,8 @@ impl VirtualWorld<'_, '_> {
     }
 
     pub(super) fn lose(&mut self, message: &Value, link: Link, id: u64) {
-        self.recorder
-            .write_line(self.now_us, link.to, arrival_field("lose", link.from, id));
+        let from = name(link.from);
+        self.recorder.write(self.now_us, link.to, Occurrence::Lose { from, id });
         self.fail_call(message, link);
     }
 }

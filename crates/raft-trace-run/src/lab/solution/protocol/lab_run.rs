@@ -9,6 +9,7 @@ use super::{Printed, Summary};
 use crate::lab::solution::harm::Harm;
 use crate::lab::solution::journal::Journal;
 use crate::lab::solution::source::Outline;
+use crate::trace_line::{Line, Occurrence};
 
 /// What only the program knows about a run.
 #[derive(Default)]
@@ -52,8 +53,8 @@ impl LabRun {
 /// Tells the trace's readers not to name causes. The note follows the first two lines: the run's name and S1's start.
 fn insert_no_hints_note(trace: &mut String) {
     if let Some((second_line_end, _)) = trace.match_indices('\n').nth(1) {
-        let note = format!("{{\"us\":0,\"server\":\"S1\",\"event\":\"{NO_HINTS}\"}}\n");
-        trace.insert_str(second_line_end + 1, &note);
+        let note = Line::new(0, 0, Some(Occurrence::Event(NO_HINTS.to_owned())));
+        trace.insert_str(second_line_end + 1, &note.to_json());
     }
 }
 
