@@ -112,19 +112,6 @@ pub(crate) fn string(text: &[u8]) -> Result<(Cow<'_, str>, usize), Malformed> {
     Ok((scanner.string()?, scanner.at))
 }
 
-/// A text as a JSON string.
-pub(crate) fn quoted(text: &str) -> String {
-    let mut quoted = String::from('"');
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => quoted.extend(['\\', letter]),
-            '\0'..' ' => quoted += &format!("\\u{:04x}", u32::from(letter)),
-            _ => quoted.push(letter),
-        }
-    }
-    quoted + "\""
-}
-
 /// More deeply nested values are left as written.
 const DEPTH_MAX: u8 = 8;
 

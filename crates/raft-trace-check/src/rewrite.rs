@@ -11,16 +11,18 @@ mod etcd;
 pub(crate) mod markers;
 mod native;
 
-use std::fmt::Display;
 use std::iter;
+
+use serde::{Serialize, Serializer};
+use serde_json::value::{RawValue, to_raw_value};
 
 use self::etcd::EtcdWriter;
 use self::markers::Marker;
 use crate::history::ServerId;
-use crate::json::quoted;
 use crate::problem::{self, Skipped};
 use crate::runs::RunMarkers;
 use crate::statement::{Format, Statements};
+use crate::time;
 
 /// Everything that was read from a file.
 pub(crate) struct Contents<'a> {
@@ -96,36 +98,45 @@ impl Output {
     }
 }
 
-/// A JSON object that is being written. Its values must already be JSON.
+/// A JSON object that is being written. Unlike a map, it keeps its fields in order and can repeat a name, as an event
+/// in the original file can.
 #[derive(Default)]
 struct Object {
-    fields: Vec<String>,
+    fields: Vec<(&'static str, Box<RawValue>)>,
 }
 
 impl Object {
-    fn add(&mut self, name: &str, value: impl Display) {
-        self.fields.push(format!("\"{name}\":{value}"));
+    fn add(&mut self, name: &'static str, value: impl Serialize) {
+        self.fields
+            .push((name, to_raw_value(&value).expect("all keys are strings")));
     }
 
-    fn add_some(&mut self, name: &str, value: Option<impl Display>) {
+    fn add_some(&mut self, name: &'static str, value: Option<impl Serialize>) {
         if let Some(value) = value {
             self.add(name, value);
         }
     }
 
-    fn finish(self) -> String {
-        format!("{{{}}}", self.fields.join(","))
+    fn to_json(&self) -> String {
+        serde_json::to_string(self).expect("all keys are strings")
     }
 }
 
-fn list(items: impl IntoIterator<Item = String>) -> String {
-    format!("[{}]", Vec::from_iter(items).join(","))
+impl Serialize for Object {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.fields.iter().map(|(name, value)| (name, value)))
+    }
 }
 
-fn server_name(statements: &Statements, server: ServerId) -> String {
-    quoted(&statements.servers[usize::from(server.0)])
+/// A time as a number of seconds. A float would lose the nanoseconds of a Unix time.
+fn seconds(at_ns: i64) -> Box<RawValue> {
+    RawValue::from_string(time::in_seconds(at_ns)).expect("a decimal number")
 }
 
-fn server_names(statements: &Statements, servers: &[ServerId]) -> String {
-    list(servers.iter().map(|&server| server_name(statements, server)))
+fn server_name(statements: &Statements, server: ServerId) -> &str {
+    &statements.servers[usize::from(server.0)]
+}
+
+fn server_names<'a>(statements: &'a Statements, servers: &[ServerId]) -> Vec<&'a str> {
+    servers.iter().map(|&server| server_name(statements, server)).collect()
 }

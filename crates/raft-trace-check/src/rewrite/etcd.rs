@@ -4,11 +4,9 @@
 
 use std::collections::HashMap;
 
-use super::{Object, list, server_name, server_names};
+use super::{Object, seconds, server_name, server_names};
 use crate::history::{Members, Message, MessageKind, Role, ServerId};
-use crate::json::quoted;
 use crate::statement::{Claim, Statements};
-use crate::time;
 
 /// Remembers each server's state in each marked run, because a record has only what has changed.
 #[derive(Default)]
@@ -82,20 +80,20 @@ fn object(statements: &Statements, position: usize, state: &ServerState, details
     let configuration = [voters, old_voters].map(|servers| server_names(statements, servers));
 
     let mut event = Object::default();
-    event.add("t", time::in_seconds(record.at_ns));
-    event.add_some("name", details.name.map(quoted));
+    event.add("t", seconds(record.at_ns));
+    event.add_some("name", details.name);
     event.add("nid", server_name(statements, record.server));
-    event.add_some("role", role_name(state.role).map(quoted));
-    event.add("state", hard_state.finish());
+    event.add_some("role", role_name(state.role));
+    event.add("state", hard_state);
     event.add("log", state.last_index);
-    event.add("conf", list(configuration));
+    event.add("conf", configuration);
     event.add_some("msg", details.message.map(|sent| message(statements, sent)));
-    event.finish()
+    event.to_json()
 }
 
-fn message(statements: &Statements, message: Message) -> String {
+fn message(statements: &Statements, message: Message) -> Object {
     let mut object = Object::default();
-    object.add_some("type", kind_name(message.kind).map(quoted));
+    object.add_some("type", kind_name(message.kind));
     object.add_some("from", message.from.map(|server| server_name(statements, server)));
     object.add_some("to", message.to.map(|server| server_name(statements, server)));
     object.add_some("term", message.term);
@@ -109,7 +107,7 @@ fn message(statements: &Statements, message: Message) -> String {
     }
     object.add_some("commit", message.commit);
     object.add_some("reject", message.accepts.map(|accepts| !accepts));
-    object.finish()
+    object
 }
 
 fn role_name(role: Role) -> Option<&'static str> {

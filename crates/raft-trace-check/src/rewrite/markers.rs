@@ -7,8 +7,8 @@
 //! {"raft-trace:skipped":[{"problem":"value","detail":"role","count":1,"lines":[3]}],"first_unread_line":3}
 //! ```
 
-use super::{Object, list};
-use crate::json::{self, JsonValue, quoted};
+use super::Object;
+use crate::json::{self, JsonValue};
 use crate::problem::{PROBLEMS_MAX, Problem, Skipped};
 use crate::quote;
 use crate::runs::{RunMarkers, RunSwitch};
@@ -61,17 +61,17 @@ impl Marker {
     pub(super) fn to_json(&self) -> String {
         let mut object = Object::default();
         match self {
-            Marker::Begin(name) => object.add("run", quoted(name)),
+            Marker::Begin(name) => object.add("run", name),
             Marker::Resume(run) => object.add(RESUME, run),
             Marker::Skipped {
                 skipped,
                 first_unread_line,
             } => {
-                object.add(SKIPPED, list(skipped.iter().map(write_skipped)));
+                object.add(SKIPPED, skipped.iter().map(write_skipped).collect::<Vec<_>>());
                 object.add_some(FIRST_UNREAD_LINE, *first_unread_line);
             }
         }
-        object.finish()
+        object.to_json()
     }
 
     /// Reads a marker that only a rewritten trace has. Returns `None` for any other object.
@@ -99,14 +99,14 @@ impl Marker {
     }
 }
 
-fn write_skipped(skipped: &Skipped) -> String {
+fn write_skipped(skipped: &Skipped) -> Object {
     let (name, detail) = describe(&skipped.problem);
     let mut object = Object::default();
-    object.add("problem", quoted(name));
-    object.add_some("detail", detail.map(quoted));
+    object.add("problem", name);
+    object.add_some("detail", detail);
     object.add("count", skipped.count);
-    object.add("lines", list(skipped.lines.iter().map(u32::to_string)));
-    object.finish()
+    object.add("lines", &skipped.lines);
+    object
 }
 
 fn read_skipped(value: &JsonValue<'_>) -> Option<Skipped> {

@@ -2,11 +2,12 @@
 
 use std::collections::HashMap;
 
-use super::{Object, list, server_name, server_names};
+use serde::Serialize;
+use serde_json::Value;
+
+use super::{Object, seconds, server_name, server_names};
 use crate::history::{MessageKind, Role, ServerId};
-use crate::json::quoted;
 use crate::statement::{Claim, StatedEntries, Statements};
-use crate::time;
 
 /// Numbers the messages that have an ID, by their keys. The page never shows the file's own IDs.
 #[derive(Default)]
@@ -22,21 +23,21 @@ impl MessageIds {
 /// The JSON of the record at this position.
 pub(super) fn event(statements: &Statements, position: usize, ids: &mut MessageIds) -> String {
     let record = statements.records[position];
-    let note = |slot: u32| quoted(&statements.notes[slot as usize]);
+    let note = |slot: u32| &*statements.notes[slot as usize];
     let mut message = |slot| message(statements, slot, record.server, ids);
 
     let mut event = Object::default();
-    event.add("t", time::in_seconds(record.at_ns));
+    event.add("t", seconds(record.at_ns));
     event.add("server", server_name(statements, record.server));
     for &claim in statements.facts_of(position) {
         match claim {
-            Claim::Started => event.add("event", quoted("start")),
-            Claim::Stopped => event.add("event", quoted("crash")),
+            Claim::Started => event.add("event", "start"),
+            Claim::Stopped => event.add("event", "crash"),
             Claim::Noted(slot) => event.add("event", note(slot)),
             Claim::Source(slot) => event.add("source", note(slot)),
-            Claim::Role(role) => event.add_some("role", role_name(role).map(quoted)),
+            Claim::Role(role) => event.add_some("role", role_name(role)),
             Claim::Term(term) => event.add("term", term),
-            Claim::Vote(None) => event.add("vote", "null"),
+            Claim::Vote(None) => event.add("vote", Value::Null),
             Claim::Vote(Some(candidate)) => event.add("vote", server_name(statements, candidate)),
             Claim::Commit(index) => event.add("commit", index),
             Claim::Snapshot(index) => event.add("snapshot", index),
@@ -61,11 +62,11 @@ pub(super) fn event(statements: &Statements, position: usize, ids: &mut MessageI
             Claim::Lost(slot) => event.add("lose", message(slot)),
         }
     }
-    event.finish()
+    event.to_json()
 }
 
 /// A message in a line of `server`. The line's server is one of its ends, so only the other end is named.
-fn message(statements: &Statements, slot: u32, server: ServerId, ids: &mut MessageIds) -> String {
+fn message(statements: &Statements, slot: u32, server: ServerId, ids: &mut MessageIds) -> Object {
     let reported = &statements.messages[slot as usize];
     let message = reported.message;
     let (end, other) = if message.from == Some(server) {
@@ -75,7 +76,7 @@ fn message(statements: &Statements, slot: u32, server: ServerId, ids: &mut Messa
     };
 
     let mut object = Object::default();
-    object.add_some("type", kind_name(message.kind).map(quoted));
+    object.add_some("type", kind_name(message.kind));
     object.add_some(end, other.map(|other| server_name(statements, other)));
     object.add_some("id", reported.has_id.then(|| ids.of(reported.key)));
     object.add_some("term", message.term);
@@ -88,26 +89,33 @@ fn message(statements: &Statements, slot: u32, server: ServerId, ids: &mut Messa
         None => (),
     }
     object.add_some("commit", message.commit);
-    object.finish()
+    object
+}
+
+#[derive(Serialize)]
+#[serde(untagged)]
+enum ListedEntry {
+    Term(u64),
+    Object(Object),
 }
 
 /// A list of entries. One that could not be read has no term, and so stays unreadable.
-fn entries(statements: &Statements, listed: StatedEntries) -> String {
+fn entries(statements: &Statements, listed: StatedEntries) -> Vec<ListedEntry> {
     let items = statements.items_of(listed).iter().enumerate().map(|(offset, id)| {
         let entry = &statements.entries[id.0 as usize];
         let index = if offset == 0 { listed.first_index } else { None };
         if let (Some(term), None, "") = (entry.term, index, &*entry.value) {
-            return term.to_string();
+            return ListedEntry::Term(term);
         }
         let mut object = Object::default();
         object.add_some("term", entry.term);
         object.add_some("index", index);
         if !entry.value.is_empty() {
-            object.add("value", quoted(&entry.value));
+            object.add("value", &*entry.value);
         }
-        object.finish()
+        ListedEntry::Object(object)
     });
-    list(items)
+    items.collect()
 }
 
 fn role_name(role: Role) -> Option<&'static str> {
