@@ -49,7 +49,7 @@ extern "C" fn advance_run() -> bool {
 /// Writes the next [report](SlicedRun::report) into memory and returns its length in bytes.
 #[unsafe(no_mangle)]
 extern "C" fn write_report() -> usize {
-    REPORT.set(RUN.with_borrow_mut(|run| run.as_mut().map(|run| run.report()).unwrap_or_default()));
+    REPORT.set(RUN.with_borrow_mut(|run| run.as_mut().map(|run| run.report().to_string()).unwrap_or_default()));
     REPORT.with_borrow(String::len)
 }
 

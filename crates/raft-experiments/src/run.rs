@@ -7,6 +7,8 @@
 //! A run reports in JSON, which `web/experiments/program.js` reads. Times are whole microseconds, or `null` for a trial
 //! that found no leader.
 
+use serde_json::{Value, json};
+
 use crate::{Curve, downtime, throughput};
 
 /// How long a trial waits for a leader, in microseconds. Only clusters that hardly ever elect one need longer.
@@ -29,7 +31,7 @@ pub(crate) trait SlicedRun {
     fn advance(&mut self) -> bool;
 
     /// Reports the trials that have ended since the last report, and the statistics for all trials so far.
-    fn report(&mut self) -> String;
+    fn report(&mut self) -> Value;
 }
 
 /// A run of crash trials, with the seeds 0, 1, 2 and so on.
@@ -42,7 +44,7 @@ pub(crate) struct Downtime {
     /// Each finished trial's downtime, or `None` if it elected no leader.
     downtimes_us: Vec<Option<u64>>,
     /// A JSON object for each trial that has finished since the last report.
-    unreported: Vec<String>,
+    unreported: Vec<Value>,
 }
 
 impl Downtime {
@@ -66,10 +68,9 @@ impl SlicedRun for Downtime {
             return true;
         };
 
-        let us = number_or_null(downtime_us);
         let code = trial.code().encode();
-        let json = format!(r#"{{"seed":{seed},"us":{us},"terms":{terms},"code":"{code}"}}"#);
-        self.unreported.push(json);
+        let result = json!({ "seed": seed, "us": downtime_us, "terms": terms, "code": code });
+        self.unreported.push(result);
         self.downtimes_us.push(downtime_us);
         self.trial = None;
 
@@ -77,11 +78,10 @@ impl SlicedRun for Downtime {
         self.downtimes_us.len() < self.crashes && !is_hopeless
     }
 
-    fn report(&mut self) -> String {
+    fn report(&mut self) -> Value {
         let curve = (!self.downtimes_us.is_empty()).then(|| Curve::of_trials(self.downtimes_us.clone()));
-        let [median, p90, p99, longest] =
-            [0.5, 0.9, 0.99, 1.0].map(|share| number_or_null(quantile_us(curve.as_ref(), share)));
-        let figures = format!(r#""medianUs":{median},"p90Us":{p90},"p99Us":{p99},"longestUs":{longest}"#);
+        let [median, p90, p99, longest] = [0.5, 0.9, 0.99, 1.0].map(|share| quantile_us(curve.as_ref(), share));
+        let figures = json!({ "medianUs": median, "p90Us": p90, "p99Us": p99, "longestUs": longest });
         take_report(&mut self.unreported, self.crashes, WAIT_US, &figures)
     }
 }
@@ -101,7 +101,7 @@ pub(crate) struct Throughput {
     trial: Option<throughput::LoadTrial>,
     finished_trials: usize,
     /// A JSON object for each trial that has finished since the last report.
-    unreported: Vec<String>,
+    unreported: Vec<Value>,
 }
 
 impl Throughput {
@@ -128,27 +128,27 @@ impl SlicedRun for Throughput {
         };
 
         let code = trial.code().encode();
-        let json = format!(r#"{{"seed":{seed},"loss":{loss},"writes":{writes},"terms":{terms},"code":"{code}"}}"#);
-        self.unreported.push(json);
+        let result = json!({ "seed": seed, "loss": loss, "writes": writes, "terms": terms, "code": code });
+        self.unreported.push(result);
         self.finished_trials += 1;
         self.trial = None;
         self.finished_trials < Throughput::TRIALS
     }
 
-    fn report(&mut self) -> String {
-        take_report(&mut self.unreported, Throughput::TRIALS, throughput::TRIAL_US, "")
+    fn report(&mut self) -> Value {
+        take_report(
+            &mut self.unreported,
+            Throughput::TRIALS,
+            throughput::TRIAL_US,
+            &json!({}),
+        )
     }
 }
 
-/// Builds a report and empties `unreported`, which has one JSON object per trial. `figures` holds the statistics as
-/// JSON fields without braces.
-fn take_report(unreported: &mut Vec<String>, planned: usize, trial_us_max: u64, figures: &str) -> String {
-    let trials = std::mem::take(unreported).join(",");
-    format!(r#"{{"trials":[{trials}],"planned":{planned},"trialUsMax":{trial_us_max},"figures":{{{figures}}}}}"#)
-}
-
-fn number_or_null(number: Option<u64>) -> String {
-    number.map_or_else(|| "null".to_owned(), |number| number.to_string())
+/// Builds a report and empties `unreported`. `figures` holds the statistics.
+fn take_report(unreported: &mut Vec<Value>, planned: usize, trial_us_max: u64, figures: &Value) -> Value {
+    let trials = std::mem::take(unreported);
+    json!({ "trials": trials, "planned": planned, "trialUsMax": trial_us_max, "figures": figures })
 }
 
 #[cfg(test)]
@@ -156,15 +156,13 @@ mod tests {
     use super::*;
 
     /// `e2e/tests/experiments.spec.mjs` expects the same figures from the browser.
-    const FIGURES: &str = include_str!("../data/figures.json");
-
-    fn finished(mut run: impl SlicedRun) -> String {
-        while run.advance() {}
-        run.report()
+    fn shared_figures() -> Value {
+        serde_json::from_str(include_str!("../data/figures.json")).unwrap()
     }
 
-    fn assert_listed(what: &str) {
-        assert!(FIGURES.contains(what), "data/figures.json lacks {what}");
+    fn finished(mut run: impl SlicedRun) -> Value {
+        while run.advance() {}
+        run.report()
     }
 
     #[test]
@@ -174,9 +172,7 @@ mod tests {
             ..downtime::DowntimeSettings::PAPER
         };
         let report = finished(Downtime::new(settings, 1_000));
-        // The statistics are the report's last field, so only its closing brace follows them.
-        let (_, figures) = report.split_once(r#""figures":"#).unwrap();
-        assert_listed(figures.strip_suffix('}').unwrap());
+        assert_eq!(report["figures"], shared_figures()["downtime"]);
     }
 
     #[test]
@@ -190,11 +186,10 @@ mod tests {
 
         // Add up the writes for each loss rate. The trials cycle through the rates.
         let mut sums = [0; LOSSES_PERCENT.len()];
-        for (position, rest) in report.split(r#""writes":"#).skip(1).enumerate() {
-            let (writes, _) = rest.split_once(',').unwrap();
-            sums[position % LOSSES_PERCENT.len()] += writes.parse::<u64>().unwrap();
+        for (position, trial) in report["trials"].as_array().unwrap().iter().enumerate() {
+            sums[position % LOSSES_PERCENT.len()] += trial["writes"].as_u64().unwrap();
         }
-        assert_listed(&format!("{sums:?}"));
+        assert_eq!(json!(sums), shared_figures()["writes"]);
     }
 
     #[test]
@@ -205,7 +200,9 @@ mod tests {
             ..downtime::DowntimeSettings::PAPER
         };
         let report = finished(Downtime::new(settings, 1_000));
-        assert_eq!(report.matches(r#""us":null"#).count(), HOPELESS_TRIALS);
-        assert!(report.contains(r#""medianUs":null"#), "{report}");
+        let trials = report["trials"].as_array().unwrap();
+        assert_eq!(trials.len(), HOPELESS_TRIALS);
+        assert!(trials.iter().all(|trial| trial["us"].is_null()), "{report}");
+        assert_eq!(report["figures"].get("medianUs"), Some(&Value::Null));
     }
 }

@@ -3,16 +3,17 @@
 //! Each line describes what changed on one server. Messages carry their ID, so that a reader can match each arrival to
 //! its send.
 //!
-//! A line is a JSON object such as `{"t":0.250000,"server":"S1","role":"leader"}`. The helpers return its fields after
-//! the first two as text, each with a leading comma, so that they can simply be concatenated.
+//! A line is a JSON object such as `{"t":0.25,"server":"S1","role":"leader"}`. The helpers return its fields after the
+//! first two.
 //!
 //! The writer replays the recording and keeps a `TracedState` for each server: what the trace has said about it so far.
 //! After each step it compares the servers with those states and writes only the differences.
 
-use std::fmt::Write as _;
+mod object;
 
-use raft_core::{AppendEntries, Body, Configuration, Entry, Index, Log, Message, NodeId, Payload, Role, Term};
+use raft_core::{Body, Configuration, Entry, Index, Log, Message, NodeId, Payload, Position, Role, Term};
 
+use self::object::Object;
 use crate::Replayer;
 use crate::{Event, EventKind, InitialDisk, MessageId, Moment, Packet, Recording, Server, World, kv};
 
@@ -98,7 +99,7 @@ impl TracedState {
 /// One line of the trace, without its time.
 struct Line {
     server: NodeId,
-    fields: String,
+    fields: Object,
 }
 
 /// The trace lines for one step. `traced` has each server's state, in ID order, and is brought up to date.
@@ -116,8 +117,9 @@ fn trace_step(world: &World, events: &[Event], traced: &mut Vec<TracedState>) ->
     for event in events {
         if let EventKind::Sent { message, .. } | EventKind::Duplicated { message, .. } = event.kind
             && let Some(server) = event.server
-            && let Some(fields) = send_field(world, message)
+            && let Some(sent) = sent_message(world, message)
         {
+            let fields = Object::of("send", sent);
             lines.push(Line { server, fields });
         }
     }
@@ -128,30 +130,32 @@ fn trace_step(world: &World, events: &[Event], traced: &mut Vec<TracedState>) ->
 /// Formats each line as a JSON object, with the time in seconds.
 fn format_lines(lines: Vec<Line>, now_us: u64) -> String {
     let mut text = String::new();
-    let seconds = now_us / 1_000_000;
-    let us = now_us % 1_000_000;
     for Line { server, fields } in lines {
-        let _ = writeln!(text, r#"{{"t":{seconds}.{us:06},"server":"S{server}"{fields}}}"#);
+        let mut line = Object::of("t", now_us as f64 / 1e6).with("server", name(server));
+        line.append(fields);
+        text += &serde_json::to_string(&line).expect("all keys are strings");
+        text.push('\n');
     }
     text
 }
 
 /// A line for each thing that has happened to a server: a start, a crash, a pause, or a message's arrival or loss.
 fn trace_events(events: &[Event], traced: &mut [TracedState]) -> Vec<Line> {
+    let arrival = |from: NodeId, message: MessageId| Object::of("from", name(from)).with("id", message.0);
     let mut lines = Vec::new();
     for event in events {
         let Some(server) = event.server else { continue };
-        let fields = match &event.kind {
+        let fields = match event.kind {
             EventKind::Started { .. } => {
                 traced[server.0 as usize - 1].reset_for_start();
-                r#","event":"start""#.to_string()
+                Object::of("event", "start")
             }
-            EventKind::Crashed { .. } => r#","event":"crash""#.to_string(),
-            EventKind::Paused => r#","event":"pause""#.to_string(),
-            EventKind::Resumed => r#","event":"resume""#.to_string(),
-            EventKind::Delivered { message, from } => format!(r#","receive":{{"from":"S{from}","id":{}}}"#, message.0),
+            EventKind::Crashed { .. } => Object::of("event", "crash"),
+            EventKind::Paused => Object::of("event", "pause"),
+            EventKind::Resumed => Object::of("event", "resume"),
+            EventKind::Delivered { message, from } => Object::of("receive", arrival(from, message)),
             EventKind::Lost { message, from } | EventKind::Undeliverable { message, from } => {
-                format!(r#","lose":{{"from":"S{from}","id":{}}}"#, message.0)
+                Object::of("lose", arrival(from, message))
             }
             _ => continue,
         };
@@ -176,7 +180,7 @@ fn add_state_changes(lines: &mut Vec<Line>, world: &World, events: &[Event], tra
             .iter()
             .any(|event| concerns_server(event) && may_change_log(&event.kind))
         {
-            fields += &trace_log(server.log(), traced);
+            fields.append(trace_log(server.log(), traced));
         }
         if fields.is_empty() {
             continue;
@@ -184,7 +188,7 @@ fn add_state_changes(lines: &mut Vec<Line>, world: &World, events: &[Event], tra
 
         let server = server.id();
         match lines.iter_mut().find(|line| line.server == server) {
-            Some(line) => line.fields += &fields,
+            Some(line) => line.fields.append(fields),
             None => lines.push(Line { server, fields }),
         }
     }
@@ -199,7 +203,7 @@ fn trace_cuts(world: &World, traced: &mut [TracedState]) -> Vec<Line> {
         if cut != traced.cut {
             lines.push(Line {
                 server: from,
-                fields: format!(r#","cut":{}"#, json_names(&cut)),
+                fields: Object::of("cut", names(&cut)),
             });
             traced.cut = cut;
         }
@@ -209,8 +213,8 @@ fn trace_cuts(world: &World, traced: &mut [TracedState]) -> Vec<Line> {
 
 /// The fields for a running server's role, term, vote, commit index and members, where they differ from `traced`. Each
 /// `replace` below updates `traced` and returns the old value for the comparison.
-fn trace_node(server: &Server, traced: &mut TracedState) -> String {
-    let mut fields = String::new();
+fn trace_node(server: &Server, traced: &mut TracedState) -> Object {
+    let mut fields = Object::default();
     let Some(node) = server.node() else { return fields };
 
     let role = match node.role() {
@@ -220,7 +224,7 @@ fn trace_node(server: &Server, traced: &mut TracedState) -> String {
         Role::Leader(_) => "leader",
     };
     if traced.role.replace(role) != Some(role) {
-        let _ = write!(fields, r#","role":"{role}""#);
+        fields.add("role", role);
     }
 
     let term = node.current_term();
@@ -228,26 +232,23 @@ fn trace_node(server: &Server, traced: &mut TracedState) -> String {
     let commit = node.commit_index();
     let has_new_term = traced.term.replace(term) != Some(term);
     if has_new_term {
-        let _ = write!(fields, r#","term":{term}"#);
+        fields.add("term", term.0);
     }
     // A vote belongs to a term, so a new term restates it even if the candidate is the same.
     let has_new_vote = traced.vote.replace(vote) != Some(vote);
     if has_new_vote || has_new_term {
-        let _ = match vote {
-            Some(candidate) => write!(fields, r#","vote":"S{candidate}""#),
-            None => write!(fields, r#","vote":null"#),
-        };
+        fields.add("vote", vote.map(name));
     }
     if traced.commit.replace(commit) != Some(commit) {
-        let _ = write!(fields, r#","commit":{commit}"#);
+        fields.add("commit", commit.0);
     }
 
     let members = node.configuration();
     if traced.members.as_ref() != Some(members) {
         traced.members = Some(members.clone());
-        let _ = write!(fields, r#","members":{}"#, json_names(members.voters()));
+        fields.add("members", names(members.voters()));
         if members.is_joint() {
-            let _ = write!(fields, r#","old_members":{}"#, json_names(members.outgoing()));
+            fields.add("old_members", names(members.outgoing()));
         }
     }
     fields
@@ -266,12 +267,12 @@ fn may_change_log(event: &EventKind) -> bool {
 }
 
 /// The fields for a new snapshot and for the part of the log that differs from `traced`, which is brought up to date.
-fn trace_log(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
-    let mut fields = String::new();
+fn trace_log(log: &Log<kv::Command>, traced: &mut TracedState) -> Object {
+    let mut fields = Object::default();
     let snapshot = log.base().index;
     if snapshot != traced.snapshot {
         traced.snapshot = snapshot;
-        let _ = write!(fields, r#","snapshot":{snapshot}"#);
+        fields.add("snapshot", snapshot.0);
     }
 
     // `"after":3,"log":[…]` replaces everything after entry 3. An empty list only truncates the log.
@@ -279,17 +280,12 @@ fn trace_log(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
     let has_new_entries = last_unchanged < log.last_index();
     let has_lost_entries = last_unchanged < traced.log.last_index();
     if has_new_entries || has_lost_entries {
-        let _ = write!(fields, r#","after":{last_unchanged},"log":["#);
-        for (index, entry) in log.iter_from(last_unchanged.next()) {
-            let comma = if index == last_unchanged.next() { "" } else { "," };
-            let _ = write!(
-                fields,
-                r#"{comma}{{"term":{},"value":{}}}"#,
-                entry.term,
-                entry_value(entry)
-            );
-        }
-        fields.push(']');
+        let entries: Vec<Object> = log
+            .iter_from(last_unchanged.next())
+            .map(|(_, entry)| Object::of("term", entry.term.0).with("value", entry_value(entry)))
+            .collect();
+        fields.add("after", last_unchanged.0);
+        fields.add("log", entries);
     }
     traced.log = log.clone();
     fields
@@ -298,7 +294,7 @@ fn trace_log(log: &Log<kv::Command>, traced: &mut TracedState) -> String {
 /// Describes an entry as text. The text distinguishes entries from the same term, because a term can have two leaders
 /// if rules are switched off.
 fn entry_value(entry: &Entry<kv::Command>) -> String {
-    let text = match &entry.payload {
+    match &entry.payload {
         Payload::NoOp => "no-op".to_string(),
         Payload::Configuration(members) => {
             let names = |ids: &[NodeId]| ids.iter().map(|id| format!(" S{id}")).collect::<String>();
@@ -323,71 +319,46 @@ fn entry_value(entry: &Entry<kv::Command>) -> String {
                 client => format!("{written} (client {}, call {})", client.0, command.serial.0),
             }
         }
-    };
-    json_string(&text)
-}
-
-fn json_string(text: &str) -> String {
-    let mut quoted = String::from('"');
-    for letter in text.chars() {
-        match letter {
-            '"' | '\\' => quoted.extend(['\\', letter]),
-            letter if letter < ' ' => {
-                let _ = write!(quoted, "\\u{:04x}", u32::from(letter));
-            }
-            letter => quoted.push(letter),
-        }
     }
-    quoted.push('"');
-    quoted
 }
 
-fn json_names(ids: &[NodeId]) -> String {
-    let names: Vec<String> = ids.iter().map(|id| format!(r#""S{id}""#)).collect();
-    format!("[{}]", names.join(","))
-}
-
-/// The `send` field for a message that has just been sent, or `None` unless it is a Raft message in flight.
-fn send_field(world: &World, id: MessageId) -> Option<String> {
+/// A message that has just been sent, or `None` unless it is a Raft message in flight.
+fn sent_message(world: &World, id: MessageId) -> Option<Object> {
     let in_flight = world.in_flight().find(|in_flight| in_flight.id == id)?;
     let Packet::Raft(Message { to, term, body, .. }) = &in_flight.packet else {
         return None;
     };
-    let position =
-        |position: &raft_core::Position| format!(r#","index":{},"index_term":{}"#, position.index, position.term);
-    let (name, rest) = match body {
-        Body::RequestPreVote { last, .. } => ("PreVote", position(last)),
-        Body::RequestPreVoteReply { granted, .. } => ("PreVoteReply", format!(r#","ok":{granted}"#)),
-        Body::RequestVote { last, .. } => ("RequestVote", position(last)),
-        Body::RequestVoteReply { granted } => ("RequestVoteReply", format!(r#","ok":{granted}"#)),
-        Body::AppendEntries(AppendEntries {
-            previous,
-            entries,
-            commit,
-            ..
-        }) => {
-            let previous = position(previous);
-            let entries = entries.len();
-            let rest = format!(r#"{previous},"entries":{entries},"commit":{commit}"#);
-            ("AppendEntries", rest)
-        }
-        Body::AppendEntriesReply { match_index, .. } => {
-            ("AppendEntriesReply", format!(r#","ok":true,"index":{match_index}"#))
-        }
-        Body::AppendEntriesRejected { hint, .. } => {
-            ("AppendEntriesReply", format!(r#","ok":false,"index":{}"#, hint.index))
-        }
+    let message = |kind: &str| {
+        Object::of("type", kind)
+            .with("to", name(*to))
+            .with("id", id.0)
+            .with("term", term.0)
+    };
+    let request = |kind, at: Position| message(kind).with("index", at.index.0).with("index_term", at.term.0);
+    let reply = |kind, ok: bool| message(kind).with("ok", ok);
+    Some(match body {
+        Body::RequestPreVote { last, .. } => request("PreVote", *last),
+        Body::RequestPreVoteReply { granted, .. } => reply("PreVoteReply", *granted),
+        Body::RequestVote { last, .. } => request("RequestVote", *last),
+        Body::RequestVoteReply { granted } => reply("RequestVoteReply", *granted),
+        Body::AppendEntries(append) => request("AppendEntries", append.previous)
+            .with("entries", append.entries.len())
+            .with("commit", append.commit.0),
+        Body::AppendEntriesReply { match_index, .. } => reply("AppendEntriesReply", true).with("index", match_index.0),
+        Body::AppendEntriesRejected { hint, .. } => reply("AppendEntriesReply", false).with("index", hint.index.0),
         // A removed server that asks for votes learns of its removal through an `InstallSnapshot`. The sender need not
         // be the leader, so the trace shows a denied vote instead.
-        Body::InstallSnapshot(report) if report.is_configuration_report() => {
-            ("RequestVoteReply", r#","ok":false"#.to_owned())
-        }
-        Body::InstallSnapshot(snapshot) => ("InstallSnapshot", position(&snapshot.last)),
-        Body::InstallSnapshotReply { last_index, .. } => ("InstallSnapshotReply", format!(r#","index":{last_index}"#)),
-        Body::TimeoutNow => ("TimeoutNow", String::new()),
-    };
-    let id = id.0;
-    Some(format!(
-        r#","send":{{"type":"{name}","to":"S{to}","id":{id},"term":{term}{rest}}}"#
-    ))
+        Body::InstallSnapshot(report) if report.is_configuration_report() => reply("RequestVoteReply", false),
+        Body::InstallSnapshot(snapshot) => request("InstallSnapshot", snapshot.last),
+        Body::InstallSnapshotReply { last_index, .. } => message("InstallSnapshotReply").with("index", last_index.0),
+        Body::TimeoutNow => message("TimeoutNow"),
+    })
+}
+
+fn name(server: NodeId) -> String {
+    format!("S{server}")
+}
+
+fn names(servers: &[NodeId]) -> Vec<String> {
+    servers.iter().copied().map(name).collect()
 }

@@ -187,9 +187,9 @@ fn a_saved_trace_says_which_links_are_cut() {
     let (text, _) = write(&Scenario::parse(script).unwrap().play());
     let cuts: Vec<&str> = text.lines().filter(|line| line.contains(r#""cut""#)).collect();
     let expected = [
-        r#"{"t":0.001000,"server":"S1","cut":["S2"]}"#,
-        r#"{"t":0.001000,"server":"S1","cut":["S2","S3"]}"#,
-        r#"{"t":0.004000,"server":"S1","cut":[]}"#,
+        r#"{"t":0.001,"server":"S1","cut":["S2"]}"#,
+        r#"{"t":0.001,"server":"S1","cut":["S2","S3"]}"#,
+        r#"{"t":0.004,"server":"S1","cut":[]}"#,
     ];
     assert_eq!(cuts, expected);
 }
