@@ -3,24 +3,39 @@
 //! A `Detail` chooses which fields are written. It never omits a line, so two traces of a run can be compared line by
 //! line.
 
-use std::fmt::{self, Write as _};
+use std::fmt;
 
 use raft::prelude::*;
+use serde::Serialize;
+use serde_json::{Value, json};
 
 use super::Node;
 
-/// One event of a server. Each string holds JSON fields to concatenate, so it is empty or begins with a comma.
+/// One event of a server. Each value is null, or an object with some of the line's fields.
 #[derive(Default)]
 pub(crate) struct Line {
     server: u64,
     /// The role, term, vote, commit index and members, and whether the server starts or crashes.
-    state: String,
-    /// The log for [`Logs::Entries`]: each entry's term, as in `,"snapshot":0,"after":0,"log":[1,1,2]`.
-    log_entries: String,
-    /// The same log for [`Logs::Lengths`]: only the last index, as in `,"log":3`.
-    log_length: String,
+    state: Value,
+    /// The log for [`Logs::Entries`]: each entry's term, as in `{"snapshot":0,"after":0,"log":[1,1,2]}`.
+    log_entries: Value,
+    /// The same log for [`Logs::Lengths`]: only the last index, as in `{"log":3}`.
+    log_length: Value,
     /// The message that the server sends or receives.
-    message: String,
+    message: Value,
+}
+
+/// The parts of a line that a trace has.
+#[derive(Serialize)]
+struct WrittenLine<'a> {
+    ms: usize,
+    server: u64,
+    #[serde(flatten)]
+    state: &'a Value,
+    #[serde(flatten)]
+    log: &'a Value,
+    #[serde(flatten)]
+    message: &'a Value,
 }
 
 /// What a trace has besides roles, terms, votes and commit indexes.
@@ -67,17 +82,22 @@ impl Detail {
 
     /// Returns the trace's text at this level of detail.
     pub(crate) fn write(self, lines: &[Line]) -> String {
-        let mut text = String::from("{\"run\":\"raft\"}\n");
+        let mut text = json!({ "run": "raft" }).to_string() + "\n";
         // The run has no clock, so a line's position serves as its time.
         for (ms, line) in lines.iter().enumerate() {
-            let Line { server, state, .. } = line;
-            let log = match self.logs {
-                Logs::Entries => &line.log_entries,
-                Logs::Lengths => &line.log_length,
-                Logs::None => "",
+            let written = WrittenLine {
+                ms,
+                server: line.server,
+                state: &line.state,
+                log: match self.logs {
+                    Logs::Entries => &line.log_entries,
+                    Logs::Lengths => &line.log_length,
+                    Logs::None => &Value::Null,
+                },
+                message: if self.has_messages { &line.message } else { &Value::Null },
             };
-            let message = if self.has_messages { &line.message } else { "" };
-            let _ = writeln!(text, r#"{{"ms":{ms},"server":{server}{state}{log}{message}}}"#);
+            text += &serde_json::to_string(&written).expect("each part is an object or null");
+            text.push('\n');
         }
         text
     }
@@ -94,7 +114,7 @@ impl Line {
     pub(super) fn state(node: &Node, received: Option<&Message>) -> Line {
         let raft = &node.raft;
         let log = &node.raft.raft_log;
-        let role = raft.state;
+        let role = format!("{:?}", raft.state);
         let term = raft.term;
         let vote = raft.vote;
         let commit = log.committed;
@@ -108,25 +128,23 @@ impl Line {
             .collect();
         Line {
             server: raft.id,
-            state: format!(r#","role":"{role:?}","term":{term},"vote":{vote},"commit":{commit},"members":{members:?}"#),
-            log_entries: format!(r#","snapshot":{after},"after":{after},"log":{terms:?}"#),
-            log_length: format!(r#","log":{last}"#),
-            message: received
-                .map(|received| message_field("receive", received))
-                .unwrap_or_default(),
+            state: json!({ "role": role, "term": term, "vote": vote, "commit": commit, "members": members }),
+            log_entries: json!({ "snapshot": after, "after": after, "log": terms }),
+            log_length: json!({ "log": last }),
+            message: received.map_or(Value::Null, |received| json!({ "receive": describe(received) })),
         }
     }
 
     pub(super) fn start(node: &Node) -> Line {
         let mut line = Line::state(node, None);
-        line.state += r#","event":"start""#;
+        line.state["event"] = json!("start");
         line
     }
 
     pub(super) fn crash(server: u64) -> Line {
         Line {
             server,
-            state: r#","event":"crash""#.to_string(),
+            state: json!({ "event": "crash" }),
             ..Line::default()
         }
     }
@@ -134,32 +152,27 @@ impl Line {
     pub(super) fn send(sent: &Message) -> Line {
         Line {
             server: sent.from,
-            message: message_field("send", sent),
+            message: json!({ "send": describe(sent) }),
             ..Line::default()
         }
     }
 }
 
-/// Formats a message as the JSON field `send` or `receive`, with a leading comma.
-fn message_field(field: &str, message: &Message) -> String {
-    let Message {
-        from, to, term, index, ..
-    } = *message;
-    let log_position = |index: u64, term: u64| format!(r#","index":{index},"index_term":{term}"#);
-    let ok = format!(r#","ok":{}"#, !message.reject);
+fn describe(message: &Message) -> Value {
+    let Message { index, log_term, .. } = *message;
+    let ok = !message.reject;
     let snapshot = message.get_snapshot().get_metadata();
-    let body = match message.msg_type {
-        MessageType::MsgAppend => format!(
-            r#"{},"entries":{}"#,
-            log_position(index, message.log_term),
-            message.entries.len()
-        ),
-        MessageType::MsgRequestVote => log_position(index, message.log_term),
-        MessageType::MsgSnapshot => log_position(snapshot.index, snapshot.term),
-        MessageType::MsgAppendResponse => format!(r#"{ok},"index":{index}"#),
-        MessageType::MsgRequestVoteResponse | MessageType::MsgHeartbeatResponse => ok,
-        _ => String::new(),
+    let mut fields = match message.msg_type {
+        MessageType::MsgAppend => json!({ "index": index, "index_term": log_term, "entries": message.entries.len() }),
+        MessageType::MsgRequestVote => json!({ "index": index, "index_term": log_term }),
+        MessageType::MsgSnapshot => json!({ "index": snapshot.index, "index_term": snapshot.term }),
+        MessageType::MsgAppendResponse => json!({ "ok": ok, "index": index }),
+        MessageType::MsgRequestVoteResponse | MessageType::MsgHeartbeatResponse => json!({ "ok": ok }),
+        _ => json!({}),
     };
-    let kind = format!("{:?}", message.msg_type).replace("Msg", "");
-    format!(r#","{field}":{{"type":"{kind}","from":{from},"to":{to},"term":{term}{body}}}"#)
+    fields["type"] = json!(format!("{:?}", message.msg_type).replace("Msg", ""));
+    fields["from"] = json!(message.from);
+    fields["to"] = json!(message.to);
+    fields["term"] = json!(message.term);
+    fields
 }
