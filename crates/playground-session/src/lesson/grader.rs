@@ -184,7 +184,9 @@ impl Grader {
     fn grade_open_ended(&self, target: &LinkTarget, linked_task: Option<&Moment>, has_answer: bool) -> Grade {
         let set_task = match (&self.homework, linked_task) {
             (Some(Homework::Puzzle(_)), Some(_)) => return self.not_the_task(),
-            (Some(Homework::Task(set)), Some(linked)) if set.target != linked.target => return self.not_the_task(),
+            (Some(Homework::Task(set)), Some(linked)) if !set.target.is_same_as(&linked.target) => {
+                return self.not_the_task();
+            }
             (Some(Homework::Task(set)), _) => Some(set),
             _ => None,
         };
@@ -326,7 +328,7 @@ fn code_of(target: &LinkTarget) -> Option<Code> {
 fn adds_nothing(target: &LinkTarget, task: &LinkTarget) -> bool {
     match (code_of(target), code_of(task)) {
         (Some(shown), Some(set)) => shown.recording == set.recording && shown.moment.at <= set.moment.at,
-        _ => target == task,
+        _ => target.is_same_as(task),
     }
 }
 

@@ -11,7 +11,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use playground_model::example::{ExampleKind, OpenExample};
-use raft_sim::Code;
+use raft_sim::{Code, example_name, example_text};
 
 use crate::session::Session;
 
@@ -75,6 +75,32 @@ impl LinkTarget {
             LinkTarget::Example { id, stop_number, .. } => Some((id, *stop_number)),
             LinkTarget::Puzzle { id, .. } => Some((id, 1)),
         }
+    }
+
+    /// Whether two targets open the same thing. Unlike `==`, this ignores how their codes and scripts were compressed,
+    /// which differs between browsers and between releases.
+    pub(super) fn is_same_as(&self, other: &LinkTarget) -> bool {
+        self == other || self.repacked() == other.repacked()
+    }
+
+    fn repacked(&self) -> LinkTarget {
+        let mut target = self.clone();
+        let (id, code) = match &mut target {
+            LinkTarget::Recording(code) => (None, Some(code)),
+            LinkTarget::Example { id, .. } => (Some(id), None),
+            LinkTarget::Puzzle { id, proof } => (Some(id), proof.as_mut()),
+        };
+        if let Some(id) = id
+            && let Some(script) = example_text(id)
+        {
+            *id = example_name(&script).into();
+        }
+        if let Some(code) = code
+            && let Ok(decoded) = Code::decode(code)
+        {
+            *code = decoded.encode().into();
+        }
+        target
     }
 
     /// The zero-based index of the target's caption, if it can be reached without reopening the example that is open.
