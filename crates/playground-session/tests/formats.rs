@@ -40,9 +40,8 @@ fn scenarios_unpack_from_any_writer() {
             "{}",
             case["about"]
         );
-        // Compressors differ, so only a name that Rust wrote can be reproduced exactly.
-        if case["isByRust"] == true {
-            assert_eq!(example_name(text(&case["text"])), name);
+        if let Some(script) = case["text"].as_str() {
+            assert_eq!(example_text(&example_name(script)).as_deref(), Some(script));
         }
     }
 }
@@ -153,7 +152,10 @@ fn a_lesson_is_read_from_its_link_and_written_again() {
         assert_eq!(&*moment.title, text(&expected["title"]));
         assert_eq!(&*moment.note, text(&expected["note"]));
     }
-    assert_eq!(lesson.link().as_deref(), Some(link));
+
+    let written = lesson.link().expect("the lesson has moments");
+    assert!(written.starts_with("example=split-vote&step=2&lesson=l1."), "{written}");
+    assert_eq!(Lesson::in_link(&written), Some(Ok(lesson)));
 }
 
 #[test]

@@ -84,9 +84,10 @@ fn golden_codes_keep_their_meaning() {
 }
 
 #[test]
-fn golden_codes_are_unchanged() {
-    for code in golden() {
-        assert_eq!(Code::decode(code).expect("a golden code").encode(), code);
+fn golden_codes_survive_being_encoded_again() {
+    for text in golden() {
+        let code = Code::decode(text).expect("a golden code");
+        assert_eq!(Code::decode(&code.encode()), Ok(code), "{text}");
     }
 }
 

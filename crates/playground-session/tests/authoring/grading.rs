@@ -4,11 +4,11 @@
 //! The tests use the puzzle "Next in line", which crashing S1 solves. `attempt` does that, and returns the codes from
 //! before and after the election.
 
-use playground_session::lesson::{GradeVerdict, Grader, HandIn, Lesson, LinkTarget, Moment};
+use playground_session::lesson::{GradeVerdict, Grader, HandIn, Lesson, LessonProgress, LinkTarget, Moment};
 use playground_session::session::{Action, Session};
 use playground_session::view::library;
 use playground_text::Lang;
-use raft_sim::{Code, example_name};
+use raft_sim::{Code, example_name, example_text};
 
 use super::{attempt, next_in_line, open, played};
 
@@ -220,4 +220,49 @@ fn an_open_ended_task_can_be_the_homework() {
     }
     grader.set_homework("puzzle=next-in-line");
     assert_grade(&mut grader, &worked_on, Different, "", "not for this homework");
+}
+
+/// Two links to open-ended homework, at a recording and at a custom example, as release 2027-01-04 compressed them.
+/// People keep their links, so never change these.
+const STORED_HOMEWORK: &str = include_str!("stored_homework.txt");
+
+#[test]
+fn homework_is_the_same_task_however_it_was_compressed() {
+    use GradeVerdict::{Different, Invalid, Ungraded};
+    let set_again = |stored: &str| {
+        let mut lesson = Lesson::in_link(stored).unwrap().unwrap();
+        match &mut lesson.moments[0].target {
+            LinkTarget::Recording(code) => *code = Code::decode(code).unwrap().encode().into(),
+            LinkTarget::Example { id, .. } | LinkTarget::Puzzle { id, .. } => {
+                *id = example_name(&example_text(id).unwrap()).into();
+            }
+        }
+        lesson.link().unwrap()
+    };
+    let mut session = Session::new(1);
+    session.update(Action::Crash { server: 1 });
+    let worked_on = |link: &str| session.code() + &link[link.find("&lesson=").unwrap()..];
+
+    let mut grader = new_grader();
+    for (stored, other_task) in STORED_HOMEWORK.lines().zip(STORED_HOMEWORK.lines().rev()) {
+        let fresh = set_again(stored);
+        assert_ne!(fresh.split('&').next(), stored.split('&').next());
+        for (homework, handed_in) in [(stored, stored), (stored, &fresh), (&fresh, stored)] {
+            assert_eq!(grader.set_homework(homework).unwrap(), "Lose a write");
+            assert_grade(&mut grader, &worked_on(handed_in), Ungraded, "", "");
+            assert_grade(&mut grader, handed_in, Invalid, "", "as it was set");
+            assert_grade(&mut grader, other_task, Different, "", "not for this homework");
+        }
+    }
+}
+
+#[test]
+fn progress_survives_another_compression_of_its_lesson() {
+    for link in STORED_HOMEWORK.lines() {
+        let (target, lesson) = link.split_once("&lesson=").unwrap();
+        let progress = LessonProgress::read(&format!("{lesson}\t0\t1\t{target}\t0\n")).unwrap();
+        assert!(progress.is_over());
+        assert_eq!(progress.moment().target.to_string(), target);
+        assert_eq!(LessonProgress::read(&progress.write()), Some(progress));
+    }
 }

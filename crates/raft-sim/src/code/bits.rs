@@ -1,6 +1,6 @@
 //! Reads and writes single bits and variable-length numbers.
 //!
-//! Bits are written starting with the lowest bit of the first byte, as in deflate, which uses the same writer.
+//! Bits are written starting with the lowest bit of the first byte.
 
 use super::CodeProblem;
 
