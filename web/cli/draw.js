@@ -32,11 +32,12 @@ const languages = new Set();
  * @property {number[]} [delays] If the file is a clip, how long each frame is shown.
  */
 
+/** @typedef {import("./command-line.js").Flags} Flags */
+/** @typedef {import("../element/images/image-file.js").Subject} Subject */
 /**
- * `quiet` leaves out the warnings. `shownStep` is the step of the image from which the script was taken.
+ * `quiet` leaves out the warnings. `shown` is the subject of the image from which the script was taken.
  * `storedName` goes into an SVG image, for the page's links and buttons.
- * @typedef {import("./command-line.js").Flags
- *   & { quiet?: boolean, isFromImage?: boolean, shownStep?: number | "strip", storedName?: string }} Options
+ * @typedef {Flags & { quiet?: boolean, isFromImage?: boolean, shown?: Subject, storedName?: string }} Options
  */
 /** @typedef {{ name: string, width?: number, isStepNamed: boolean }} Job */
 
@@ -68,7 +69,7 @@ export async function draw(file, output, flags) {
     ...flags,
     lang: flags.lang ?? source.lang,
     isFromImage: true,
-    shownStep: source.step,
+    shown: source.step,
     storedName: source.name ?? storedName,
   });
 }
@@ -90,20 +91,23 @@ async function drawScript(script, name, output, flags) {
   try {
     // A stored image is converted as its readers see it.
     const { failure, note } = image.play(flags.isFromImage ? "reader" : "author");
-    const hasChoice = flags.strip || flags.step !== undefined;
-    const { shownStep } = flags;
-    const format = named ?? (image.asksForClip && !hasChoice && shownStep === undefined ? "gif" : "svg");
+    const { shown, storedName } = flags;
+    const request = parseRequest(flags);
+    const format = named ?? (image.asksForClip && !request && shown === undefined ? "gif" : "svg");
     // Only playing reveals that standard output gets a clip, which has the script's language.
     const clipLang = flags.lang ?? languageOf(script);
     if (format === "gif" && lang !== clipLang) return drawScript(script, name, output, { ...flags, lang: clipLang });
 
     if (note) warn(note);
     if (failure) throw new Error(failure);
-    const choice = hasChoice || shownStep === undefined ? flags : image.choiceOf(shownStep);
     const job = { name, width, isStepNamed: image.outline.asked !== null && !image.asksForClip };
-    if (format !== "gif") return await stillDrawing(await image.draw(choice, flags.storedName), format, job);
-    if (image.outline.show === "sequence") warn(words("clip_of_sequence"));
-    return await clipDrawing(await image.reel({ step: flags.step, width }), job);
+    if (format === "gif") {
+      if (image.outline.show === "sequence") warn(words("clip_of_sequence"));
+      return await clipDrawing(await image.reel({ request, width }), job);
+    }
+    // An image that was drawn with `--step` or `--strip` keeps its subject.
+    const kept = shown === undefined || shown === image.recordedSubject ? undefined : parseRequest(flagsFor(shown));
+    return await stillDrawing(await image.draw({ request: request ?? kept, name: storedName }), format, job);
   } catch (reason) {
     // After a crash, any further call would fail and hide the cause.
     hasCrashed = reason instanceof WebAssembly.RuntimeError;
@@ -114,8 +118,17 @@ async function drawScript(script, name, output, flags) {
   }
 }
 
+/** @type {(flags: Flags) => import("../clips/image.js").ImageRequest | undefined} */
+function parseRequest({ step, strip }) {
+  if (strip) return { subject: "strip", source: "--strip" };
+  return step === undefined ? undefined : { subject: Number(step), source: `--step ${step}` };
+}
+
+/** @type {(subject: Subject) => Flags} */
+export const flagsFor = (subject) => (subject === "strip" ? { strip: true } : { step: String(subject) });
+
 /** @type {(drawn: Awaited<ReturnType<ScriptImage["draw"]>>, format: "svg" | "png", job: Job) => Promise<Drawing>} */
-async function stillDrawing({ svg, picture, alternative, step }, format, { name, width, isStepNamed }) {
+async function stillDrawing({ svg, picture, alternative, subject }, format, { name, width, isStepNamed }) {
   if (format === "png") {
     const stamp = await stampOf([picture, String(width ?? "")]);
     return {
@@ -132,7 +145,7 @@ async function stillDrawing({ svg, picture, alternative, step }, format, { name,
     // Ignore the final newline, which Git may have converted.
     matches: (old) => old.toString().trimEnd() === svg.trimEnd(),
     content: async () => svg,
-    poster: step === "strip" ? undefined : { svg, alternative },
+    poster: subject === "strip" ? undefined : { svg, alternative },
   };
 }
 

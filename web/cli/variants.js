@@ -2,7 +2,7 @@
 
 import { sourceIn } from "../element/images/image-file.js";
 import { formatOf } from "./command-line.js";
-import { draw } from "./draw.js";
+import { draw, flagsFor } from "./draw.js";
 import { contentOf } from "./files.js";
 import { Refusal } from "./refusal.js";
 
@@ -84,6 +84,5 @@ function widthOf(image, format) {
 /** @type {(image: Buffer) => Flags[]} */
 function recordedChoice(image) {
   const step = sourceIn(String(image))?.step;
-  if (step === undefined) return [];
-  return [step === "strip" ? { strip: true } : { step: String(step) }];
+  return step === undefined ? [] : [flagsFor(step)];
 }

@@ -272,7 +272,7 @@ export class FigureContent {
     try {
       const failure = await scriptImage.playInSlices(image.audience, watcher);
       await rest();
-      const { svg, alternative } = await scriptImage.draw({}, undefined, watcher);
+      const { svg, alternative } = await scriptImage.draw({}, watcher);
       await rest();
       // A generated script has no captions, so only its strip, which lists the events, describes itself.
       const isStrip = hasAllSteps && show !== "sequence";

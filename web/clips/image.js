@@ -8,16 +8,12 @@ import { nextTask, unwatched } from "../element/pauses.js";
 import { planFrames, Reel } from "./reel.js";
 
 /**
- * What to draw instead of what the script asks for.
- * @typedef {{ step?: string, strip?: boolean }} Choice
- */
-
-/**
- * What to draw, and where that was asked for, so that an error can point there.
+ * What to draw, and where that was asked for, so that an error can point there. A caller's request overrides the
+ * script's own.
  * @typedef {object} ImageRequest
- * @property {number | "strip"} step counted from 1
- * @property {string} source the flag or line that asked, such as `--step 9`
- * @property {number} [line] its line number, if it is in the script
+ * @property {import("../element/images/image-file.js").Subject} subject
+ * @property {string} source The flag or line that asked, such as `--step 9`.
+ * @property {number} [line] Its line number, if it is in the script.
  */
 
 /** Call `play` or `takeDraft`, then `draw`, `film` or `reel`, and finally `free`. Error messages are meant for the script's author. */
@@ -89,22 +85,27 @@ export class ScriptImage {
     return this.outline.asked?.value === "clip";
   }
 
-  /** What the script's image shows, as an `image:` line would say it, whether or not the script has one. */
-  get subject() {
-    const { step } = this.#resolveRequest({});
-    return this.outline.asked?.value ?? (step === "strip" ? "strip" : `step ${step}`);
+  /** The value of the script's `image:` line, or the value that it would have. */
+  get imageLine() {
+    const { subject } = this.#ownRequest;
+    return this.outline.asked?.value ?? (subject === "strip" ? "strip" : `step ${subject}`);
+  }
+
+  /** What the image records as its `step` if it is drawn as the script asks. */
+  get recordedSubject() {
+    return this.#recorded(this.#ownRequest.subject);
   }
 
   /**
-   * The frames of the whole script, or of the way to one step. Throws if that is too long for a clip. The frames
-   * are drawn on demand, until the caller frees them.
-   * @param {{ step?: string, width?: number }} choice
+   * The frames of the way to the requested step, or else of the whole script. Throws if that is too long for a clip.
+   * The frames are drawn on demand, until the caller frees them.
+   * @param {{ request?: ImageRequest, width?: number }} options
    */
-  async film({ step, width }, watcher = unwatched()) {
-    if (step !== undefined) this.#checkStep(this.#resolveRequest({ step }));
+  async film({ request, width }, watcher = unwatched()) {
+    if (request) this.#checkStep(request);
     this.#figure.open(String(this.outline.steps));
     await rest(watcher);
-    const clip = this.#figure.animation(step === undefined ? undefined : Number(step) - 1);
+    const clip = this.#figure.animation(typeof request?.subject === "number" ? request.subject - 1 : undefined);
     try {
       return { ...(await planFrames(clip, { width }, watcher)), free: () => clip.free() };
     } catch (reason) {
@@ -116,30 +117,28 @@ export class ScriptImage {
 
   /**
    * Like `film`, but draws all the frames.
-   * @param {{ step?: string, width?: number }} choice
+   * @param {{ request?: ImageRequest, width?: number }} options
    */
-  async reel(choice, watcher = unwatched()) {
-    const film = await this.film(choice, watcher);
+  async reel(options, watcher = unwatched()) {
+    const film = await this.film(options, watcher);
     return Reel.draw(film, watcher.signal).finally(film.free);
   }
 
   /**
-   * Returns the SVG file's text, the `picture` without the script, the alt text and the step that it shows. Throws if
-   * the watcher cancels.
-   * @param {Choice} choice
-   * @param {string} [name] The script's name, by which a page's links and buttons find the image.
+   * Returns the SVG file's text, the `picture` without the script, the alt text and the subject that the file records.
+   * Throws if the watcher cancels.
+   * @param {{ request?: ImageRequest, name?: string }} options A page's links and buttons find the image by its `name`.
    */
-  async draw(choice, name, watcher = unwatched()) {
+  async draw({ request = this.#ownRequest, name }, watcher = unwatched()) {
     const { stillsMax } = this.outline;
-    const request = this.#resolveRequest(choice);
-    const { step } = request;
     this.#checkStep(request);
 
-    this.#figure.open(step === "strip" ? "1" : String(step));
+    const isStrip = request.subject === "strip";
+    this.#figure.open(isStrip ? "1" : String(request.subject));
     await rest(watcher);
     let drawn;
     try {
-      drawn = step === "strip" ? await this.#figure.strip(watcher) : this.#figure.poster();
+      drawn = isStrip ? await this.#figure.strip(watcher) : this.#figure.poster();
     } catch (reason) {
       // Pass a crash on. Reword other errors, whose advice is about a time range that cannot be chosen here.
       if (reason instanceof WebAssembly.RuntimeError) throw reason;
@@ -149,18 +148,9 @@ export class ScriptImage {
     await rest(watcher);
 
     const [svg, alternative] = drawn;
-    const source = { script: this.#script, step: this.#recordedStep(step), lang: this.#lang, name };
-    return { svg: withSource(svg, source, this.#figure.narrowHeight()), picture: svg, alternative, step: source.step };
-  }
-
-  /**
-   * The choice that draws an image again, given the step that the image records.
-   * @param {number | "strip"} step
-   * @returns {Choice}
-   */
-  choiceOf(step) {
-    if (step === this.#recordedStep(this.#resolveRequest({}).step)) return {};
-    return step === "strip" ? { strip: true } : { step: String(step) };
+    const subject = this.#recorded(request.subject);
+    const source = { script: this.#script, step: subject, lang: this.#lang, name };
+    return { svg: withSource(svg, source, this.#figure.narrowHeight()), picture: svg, alternative, subject };
   }
 
   free() {
@@ -168,38 +158,32 @@ export class ScriptImage {
   }
 
   /**
-   * A diagram of the whole script comes alive at its end.
-   * @param {number | "strip"} step
+   * What the script asks for in its `image:` line, or else in its first line. A script that asks for a clip has the
+   * same still image as one without an `image:` line.
+   * @returns {ImageRequest}
    */
-  #recordedStep(step) {
-    const { show, steps } = this.outline;
-    return step === "strip" && show === "sequence" ? steps : step;
+  get #ownRequest() {
+    const { asked, show } = this.outline;
+    if (asked && !this.asksForClip) return parseImageLine(asked);
+    const subject = show === "sequence" ? "strip" : parseScenarioFile(this.#script).step;
+    const [firstLine] = this.#script.split("\n", 1);
+    return { subject, source: firstLine, line: 1 };
   }
 
   /**
-   * Decides which step to draw: `choice` overrides the script's `image:` line, which overrides the step saved in its
-   * first line. A script that asks for a clip has the same still image as one that asks for nothing.
-   * @param {Choice} choice
-   * @returns {ImageRequest}
+   * A diagram of the whole script comes alive at its end.
+   * @param {ImageRequest["subject"]} subject
    */
-  #resolveRequest({ step, strip }) {
-    const { asked, show } = this.outline;
-    if (strip) return { step: "strip", source: "--strip" };
-    if (step !== undefined) return { step: Number(step), source: `--step ${step}` };
-    if (asked && !this.asksForClip) {
-      const { value, line } = asked;
-      return { step: value === "strip" ? value : Number(value.replace("step ", "")), source: `image: ${value}`, line };
-    }
-    const saved = show === "sequence" ? "strip" : parseScenarioFile(this.#script).step;
-    const [firstLine] = this.#script.split("\n", 1);
-    return { step: saved, source: firstLine, line: 1 };
+  #recorded(subject) {
+    const { show, steps } = this.outline;
+    return subject === "strip" && show === "sequence" ? steps : subject;
   }
 
   /** @param {ImageRequest} request */
   #checkStep(request) {
-    const { step } = request;
+    const { subject } = request;
     const { steps } = this.outline;
-    if (step !== "strip" && !(Number.isInteger(step) && step >= 1 && step <= steps)) {
+    if (subject !== "strip" && !(Number.isInteger(subject) && subject >= 1 && subject <= steps)) {
       throw this.#limitError(request, "no_such_step", steps);
     }
   }
@@ -214,6 +198,15 @@ export class ScriptImage {
     const message = this.#words(textName, source, limit);
     return new Error(line ? this.#words("in_line", line, message) : message);
   }
+}
+
+/**
+ * @param {{ value: string, line: number }} asked An `image:` line whose value is `strip` or a step, such as `step 2`.
+ * @returns {ImageRequest}
+ */
+function parseImageLine({ value, line }) {
+  const subject = value === "strip" ? value : Number(value.slice("step ".length));
+  return { subject, source: `image: ${value}`, line };
 }
 
 /** @param {import("../element/web.js").Watcher} watcher */

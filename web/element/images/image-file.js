@@ -3,9 +3,14 @@
 // that older releases read and write. No XML parser reads it: Node has none, and Trusted Types forbid the browser's.
 
 /**
+ * What an image shows: one step, counted from 1, or the strip of all steps.
+ * @typedef {number | "strip"} Subject
+ */
+
+/**
  * @typedef {object} Source
  * @property {string} script
- * @property {number | "strip"} step What the image shows.
+ * @property {Subject} step
  * @property {string} lang
  * @property {string} [name] What links and buttons call the image; see `nameOfFile`. Older images don't have it.
  */

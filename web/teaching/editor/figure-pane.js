@@ -96,7 +96,7 @@ export class FigurePane {
     try {
       image.takeDraft(this.#page.playground);
       this.#updateTools(image, lang);
-      const { svg, alternative } = await image.draw({}, nameOfFile(file.name), { signal, onProgress });
+      const { svg, alternative } = await image.draw({ name: nameOfFile(file.name) }, { signal, onProgress });
       this.#clipFacts.textContent = "";
       file.svg = svg;
       this.#allowSaving(canSave);
@@ -195,20 +195,20 @@ export class FigurePane {
   }
 
   /** @type {(image: ScriptImage, lang: string) => void} */
-  #updateTools({ outline, subject }, lang) {
+  #updateTools({ outline, imageLine }, lang) {
     const words = wordsOf(lang, clipTexts);
     const editorWords = wordsOf(lang, editorTexts);
     const single = Array.from({ length: outline.steps }, (_, nth) => [`step ${nth + 1}`, words("one_step", nth + 1)]);
     const subjects = [...single, ["strip", editorWords("all_steps")], ["clip", editorWords("as_clip")]];
     // The script may ask for a caption that has been deleted. The pane says so, and the author chooses another.
-    if (!subjects.some(([value]) => value === subject)) subjects.unshift([subject, subject]);
+    if (!subjects.some(([value]) => value === imageLine)) subjects.unshift([imageLine, imageLine]);
 
     fillMenu(this.#picture, words("show"), viewsOf("figure", words), outline.show);
-    fillMenu(this.#step, words("steps"), subjects, subject);
+    fillMenu(this.#step, words("steps"), subjects, imageLine);
     this.#otherParts = outline.otherParts;
     this.#hasImageLine = outline.asked !== null;
-    this.#saveImage.classList.toggle("primary", subject !== "clip");
-    this.#saveClip.classList.toggle("primary", subject === "clip");
+    this.#saveImage.classList.toggle("primary", imageLine !== "clip");
+    this.#saveClip.classList.toggle("primary", imageLine === "clip");
     this.#saveImage.textContent = words("save_image");
     this.#saveClip.textContent = editorWords("save_clip");
   }
