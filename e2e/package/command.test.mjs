@@ -272,9 +272,9 @@ test("an image that was renamed together with its script is out of date", () => 
   assert.equal(sourceIn(read("b.raft.svg")).name, "b");
 });
 
-test("an image with a name has the format that older releases read", () => {
+test("an image has the format that the manual describes", () => {
   write("learner.raft", script);
-  const json = /<metadata id="raft-playground">(.*)<\/metadata>/.exec(render().stdout)[1];
+  const json = /^<svg [^>]* data-raft-playground='([^']*)'/.exec(render().stdout)[1];
   assert.deepEqual(JSON.parse(json), { version: 1, script, step: 2, lang: "en", name: "learner" });
 });
 

@@ -492,9 +492,9 @@ for (const { address, reopenedStep } of [
       new RegExp(`^!\\[.+\\]\\(${download.suggestedFilename()}\\)$`),
     );
 
-    // The command-line tool draws the same image from the script in its metadata.
+    // The command-line tool draws the same image from the script that it carries.
     const svg = readFileSync(await download.path(), "utf8");
-    const { script, step } = JSON.parse(/<metadata[^>]*>(.*)<\/metadata>/.exec(svg)[1]);
+    const { script, step } = sourceIn(svg);
     expect(script).toContain("show: ring logs");
     expect(imageOf(script)).toBe(svg);
 

@@ -1,6 +1,6 @@
 // The script inside a figure's image. It is JSON, so that it survives tools that change line endings or collapse white
-// space. An image has it twice: in a data attribute, which optimizers keep, and in `<metadata>`, the only place
-// that older releases read and write. No XML parser reads it: Node has none, and Trusted Types forbid the browser's.
+// space. It is in a data attribute, which optimizers keep; the oldest images have it in `<metadata>` instead. No XML
+// parser reads it: Node has none, and Trusted Types forbid the browser's.
 
 /**
  * What an image shows: one step, counted from 1, or the strip of all steps.
@@ -39,9 +39,7 @@ export function withSource(svg, source, narrowHeight) {
   // JSON's own escapes also cover what XML cannot hold.
   const escaped = (/** @type {string} */ letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, "0")}`;
   const json = JSON.stringify({ version: VERSION, ...source }).replace(/[<>&'\ufffe\uffff]|[^\S ]| (?= )/g, escaped);
-  return svg
-    .replace(">", () => ` data-narrow-height="${narrowHeight}" data-raft-playground='${json}'>`)
-    .replace(/<\/svg>$/, (end) => `<metadata id="raft-playground">${json}</metadata>${end}\n`);
+  return `${svg.replace(">", () => ` data-narrow-height="${narrowHeight}" data-raft-playground='${json}'>`)}\n`;
 }
 
 /**
