@@ -37,8 +37,9 @@ pub use remote::{Navigation, Remote};
 pub use solutions::without_scripted_solutions;
 pub use visit::Visit;
 
-use playground_model::example::Chapter;
+use playground_model::example::{Chapter, Example};
 use playground_model::library::Library;
+use playground_view::ScenarioRun;
 
 pub const MOMENTS_MAX: usize = 100;
 /// The maximum lengths of a title and a note, in characters.
@@ -74,6 +75,15 @@ pub enum Edit {
     Swap(usize, usize),
     Remove(usize),
     Clear,
+}
+
+/// Plays the script that an ID holds. `None` for a built-in example's ID.
+fn custom_example(id: &str, lang: Lang) -> Option<Example> {
+    let played = ScenarioRun::new(&example_text(id)?).ok()?.finish(lang).ok()?;
+    Some(Example {
+        id: id.into(),
+        ..played.example
+    })
 }
 
 impl Moment {

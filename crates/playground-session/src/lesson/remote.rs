@@ -22,8 +22,9 @@ use std::rc::Rc;
 use playground_model::Action;
 use playground_model::example::{Example, ExampleKind, OpenExample};
 use playground_model::library::Library;
+use playground_text::Lang;
 
-use super::{LessonProgress, LinkTarget};
+use super::{LessonProgress, LinkTarget, custom_example};
 use crate::session::Session;
 
 /// The context of a key press.
@@ -258,26 +259,33 @@ impl Remote<'_> {
 
     /// The last caption of the moment that begins at `target`, given that the next moment begins at `next`. If they
     /// begin at stops 2 and 5 of one example, that is stop 4. Returns `None` if the moment has no caption after its
-    /// first.
+    /// first, or is not in an example.
     fn end_of_moment(&self, target: &LinkTarget, next: &LinkTarget) -> Option<LinkTarget> {
         let (id, first_number) = target.example()?;
-        let built_in = self.library.and_then(|library| library.find(id));
-        let variant = built_in.as_ref().and_then(|example| example.with_rule.as_ref());
-        // A custom example's stops are unknown until it is played, but a number beyond its end means its last stop.
-        let last_number = built_in.as_ref().map_or(usize::MAX, |example| example.stops.len());
-        // If the next moment's link has a time, it begins after its caption, which then still belongs to this moment.
-        let is_next_at_caption = !matches!(next, LinkTarget::Example { us: Some(_), .. });
-        let before = |next_number: usize| next_number - usize::from(is_next_at_caption);
+        let example = custom_example(id, Lang::En)
+            .map(Rc::new)
+            .or_else(|| self.library?.find(id))?;
 
-        let (end_id, end_number) = match (next.example(), variant) {
-            (Some((next_id, number)), _) if next_id == id && number >= first_number => (id, before(number)),
-            (Some((next_id, number)), Some(variant)) if *next_id == variant.id => match before(number) {
-                0 => (id, last_number),
-                number => (next_id, number),
-            },
-            (_, Some(variant)) => (&variant.id, variant.stops.len()),
-            (_, None) => (id, last_number),
-        };
-        (end_id != id || end_number > first_number).then(|| LinkTarget::at_stop(end_id, end_number))
+        // The captions of the example and then its variant, as an ID and a number, from the moment's first one on.
+        let parts = [Some(&example), example.with_rule.as_ref()].into_iter().flatten();
+        let captions = parts.flat_map(|part| (1..=part.stops.len()).map(|stop_number| (&part.id, stop_number)));
+        let mut captions = captions.skip(first_number - 1);
+        let first_caption = captions.next()?;
+        if next.example() == Some(first_caption) {
+            return None;
+        }
+
+        // Walk up to the caption at which the next moment begins. If that moment's link also has a time (`us`), it
+        // begins after the caption, which then still belongs to this moment.
+        let is_next_between_captions = matches!(next, LinkTarget::Example { us: Some(_), .. });
+        let mut last = None;
+        for (id, stop_number) in captions {
+            let caption = Some(LinkTarget::at_stop(id, stop_number));
+            if next.example() == Some((id, stop_number)) {
+                return if is_next_between_captions { caption } else { last };
+            }
+            last = caption;
+        }
+        last
     }
 }

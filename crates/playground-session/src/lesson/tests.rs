@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use playground_model::Action;
 use playground_model::example::{Example, OpenExample};
-use playground_view::{ScenarioRun, library};
+use playground_view::library;
 
 use super::*;
 use crate::session::Session;
@@ -79,7 +79,11 @@ impl Class {
             }
             Some(Navigation::Open(target)) => {
                 let (id, stop_number) = target.example().unwrap();
-                if let Some(example) = self.library.find(id).or_else(|| custom_example(id)) {
+                if let Some(example) = self
+                    .library
+                    .find(id)
+                    .or_else(|| custom_example(id, Lang::En).map(Rc::new))
+                {
                     let stop = stop_number - 1;
                     self.session.update(Action::OpenExample { example, stop });
                 }
@@ -152,14 +156,6 @@ impl Class {
         }
         shown
     }
-}
-
-fn custom_example(id: &Rc<str>) -> Option<Rc<Example>> {
-    let played = ScenarioRun::new(&example_text(id)?).unwrap().finish(Lang::En).unwrap();
-    Some(Rc::new(Example {
-        id: id.clone(),
-        ..played.example
-    }))
 }
 
 fn lesson(targets: &[LinkTarget]) -> Lesson {

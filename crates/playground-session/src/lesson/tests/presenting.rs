@@ -48,6 +48,22 @@ fn remote_goes_back_through_every_caption_of_the_teachers_own_example() {
 }
 
 #[test]
+fn remote_goes_back_to_a_moments_time_if_no_caption_follows_it() {
+    let id = example_name("title: Mine\nat 1 s:\n  say: Watch.\n").into();
+    let (stop_number, us) = (1, Some(1_500_000));
+    let first = LinkTarget::Example { id, stop_number, us };
+    let mut progress = LessonProgress::new(lesson(&[first.clone(), at_stop("roles", 1)])).unwrap();
+    progress.go_to(1);
+    let remote = Remote {
+        session: &Session::new(1),
+        open: None,
+        library: None,
+        has_audience: true,
+    };
+    assert_eq!(remote.backward(Some(&mut progress)), Some(Navigation::Open(first)));
+}
+
+#[test]
 fn a_moment_ends_with_its_example_or_at_the_next_moment() {
     let example = example_with_rule_off();
     let last_caption = example.stops.len();
