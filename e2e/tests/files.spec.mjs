@@ -39,6 +39,10 @@ isolated("the page reads files as the command-line tools do", async ({ page }) =
     390,
   );
 
+  // The Chinese page does not take a script's apostrophe in Windows-1252 for GBK.
+  await dropFile(page, "Title: t\nAt 0 ms: time out S1\n  say: It is S1", [0x92], "s turn.");
+  await expect(host.getByText("It is S1’s turn.").first()).toBeVisible();
+
   // A trace made of two concatenated gzip files.
   await dropFile(page, ...["b", "c"].map((vote) => gzipSync(`{"t":1,"server":"a","term":4,"vote":"${vote}"}\n`)));
   await expect(host.locator(".broken")).toContainText(zh("trace.voted_twice", "a", 4));

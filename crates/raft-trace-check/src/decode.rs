@@ -1,4 +1,6 @@
-//! Decodes a file to UTF-8 incrementally. Handles gzip and UTF-16, and recognizes archives.
+//! Decodes a file to UTF-8 incrementally. Handles gzip and UTF-16, and recognizes archives. A trace can be too
+//! large to decode at once, and stored links hold traces in UTF-16 without a byte order mark, so this is separate from
+//! `playground-encoding`.
 //!
 //! A decoder waits for the file's first bytes, which identify its format. For gzip, it passes the unpacked bytes to a
 //! second decoder, since they can be in any format again.

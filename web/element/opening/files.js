@@ -32,7 +32,8 @@ export async function openFile(file, opener) {
   if (!bytes) return openAsTrace();
 
   // The program detects the type, and calls either `scenario` or `other` with the text.
-  return opener.openShortFile({
+  /** @type {Parameters<Opener["openShortFile"]>[0]} */
+  const shortFile = {
     bytes,
     isClassList: false,
     hasScenarioName: hasScenarioName(file),
@@ -44,7 +45,8 @@ export async function openFile(file, opener) {
       if (opener.tryOpenLink(text)) return;
       openAsTrace();
     },
-  });
+  };
+  return opener.openShortFile(shortFile, await isScenario(file));
 }
 
 /**
@@ -92,7 +94,7 @@ async function isImage(file) {
 const hasScenarioName = (file) => /\.raft$/i.test(file.name);
 
 /**
- * Guesses from the name and the beginning, for a file that is too large to parse. A trace contains JSON.
+ * Guesses from the name and the beginning, for a file that is not decoded or parsed yet. A trace contains JSON.
  * @param {File} file
  */
 async function isScenario(file) {

@@ -447,11 +447,12 @@ export class Opener {
   /**
    * Decodes a file, and lets the program detect its type and open it.
    * @param {Omit<import("../web.js").ShortFile, "text" | "guessedEncoding">} file
+   * @param {boolean} [isScript] Whether the file's name or title says so.
    */
-  async openShortFile(file) {
+  async openShortFile(file, isScript = false) {
     const isLatest = this.#beginRequest();
     // A class list may have too few names for a guess without a hint. A script has to read alike in every language.
-    const expectsChinese = !file.hasScenarioName && this.#instance.locale.lang.startsWith("zh");
+    const expectsChinese = !isScript && this.#instance.locale.lang.startsWith("zh");
     const decoded = await decodeFile(file.bytes, expectsChinese);
     if (isLatest()) this.#instance.playground?.openFile({ ...file, ...decoded });
   }
