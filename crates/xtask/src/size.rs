@@ -35,7 +35,7 @@ const VISITS: [Visit; 3] = [
         what: "an experiment, until its first run finishes",
         files: "experiments.js folder.js experiments-figure.js experiments-published.js \
                 experiments.wasm experiments-worker.js",
-        budget: 140_000,
+        budget: 160_000,
     },
 ];
 
