@@ -305,3 +305,22 @@ fn no_early_write_stalls_the_tour() {
         }
     }
 }
+
+#[test]
+fn the_tour_waits_for_a_write_to_the_old_leader() {
+    let mut session = open(&library(Lang::En), "tour", 5);
+    let old = session.scene().leader.unwrap();
+    session.update(Action::Partition(Preset::LeaderInMinority));
+    // The reader is slow, so Write goes to the majority's new leader.
+    for action in [Action::Play, Action::WriteNext] {
+        session.update(action);
+        let until_us = session.now_us() + 500_000;
+        while session.is_playing() && session.now_us() < until_us {
+            session.tick(250_000);
+        }
+        assert_eq!(example_on_screen(&mut session).reached, 6);
+    }
+    session.update(Action::WriteNextTo { server: old });
+    play_until_paused(&mut session);
+    assert_eq!(example_on_screen(&mut session).reached, 7);
+}
