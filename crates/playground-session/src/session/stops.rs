@@ -1,10 +1,15 @@
-//! The one list of the places that playback is heading for.
+//! The one list of the places that playback is heading for. An example's stop at a caption is one kind of them.
 //!
 //! The director plans the way to the nearest stop, a frame goes no further than that, and the stops decide whether a
-//! violation pauses playback. To add a kind of pause, add a [`Stop`] to [`Session::stops`].
+//! violation pauses playback. To add a kind of pause, add a [`Stop`] to [`Session::stops`]:
 //!
-//! The list is derived afresh whenever it is read. Its owners, such as the open example, must therefore drop a stop
-//! once it has been reached.
+//! - The list is derived afresh whenever it is read, and playback rewinds to a stop that is behind the cursor. List a
+//!   stop only while it is ahead.
+//! - If only its time is known, use [`Position::at`]. If the simulation has to run ahead to find it, do that in
+//!   [`Session::look_for_goals`].
+//!
+//! The end of a line is no stop, because it is a time in a film and not in the history. The end of a link (`link_end`)
+//! and a goal that a seek has met (`check_goals`) pause after any move of the cursor.
 
 use raft_sim::{Instant, Moment};
 
@@ -24,7 +29,8 @@ struct Stop {
 /// How playback gets to a stop.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Way {
-    /// Line by line. The stop explains any violation on the way, so that does not pause playback.
+    /// Line by line, in the film that `reading` plans for it. The stop explains any violation, so none pauses playback
+    /// while the stop is listed.
     Passage,
     /// As in free play, at a pace that arrives within a few seconds.
     Paced,

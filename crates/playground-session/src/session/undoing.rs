@@ -30,7 +30,11 @@ impl Session {
                 .open()
                 .is_some_and(|open| open.is_at_bookmark(self.timeline()))
             {
+                let is_playing = self.is_playing();
                 self.return_to_example();
+                if is_playing {
+                    self.resume();
+                }
             }
         } else if let Some(index) = self.previous_cluster() {
             self.bench.go_to_cluster(index);

@@ -222,7 +222,7 @@ fn an_open_ended_task_can_be_the_homework() {
     assert_grade(&mut grader, &worked_on, Different, "", "not for this homework");
 }
 
-/// Two links to open-ended homework, at a recording and at a custom example, as release 2027-01-04 compressed them.
+/// Two links to open-ended homework, at a recording and at a custom example, as an earlier release compressed them.
 /// People keep their links, so never change these.
 const STORED_HOMEWORK: &str = include_str!("stored_homework.txt");
 

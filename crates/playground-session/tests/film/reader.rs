@@ -320,7 +320,15 @@ fn next_goes_on_after_the_way_back_to_the_example() {
 fn undo_pauses_if_playback_was_paused_before_the_change() {
     let mut paused_cluster = quiet_cluster(1);
     paused_cluster.update(Action::Pause);
-    for mut session in [at_stop("partition", 1), paused_cluster, quiet_cluster(1)] {
+    let mut playing_example = at_stop("partition", 0);
+    playing_example.update(Action::Play);
+    watch(&mut playing_example, |_, seconds| seconds > 2.0);
+    for mut session in [
+        at_stop("partition", 1),
+        playing_example,
+        paused_cluster,
+        quiet_cluster(1),
+    ] {
         let before = (session.timeline().moment(), session.is_playing());
         // The page plays the result of a click.
         session.update(Action::Toggle { server: 3 });

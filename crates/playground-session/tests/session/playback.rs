@@ -4,11 +4,12 @@
 
 use std::rc::Rc;
 
-use playground_session::model::Scene;
+use playground_session::model::{Scene, Selection};
 use playground_session::session::{Action, Replay, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, Session};
 use raft_sim::Code;
 
 use super::{SECOND_US, command_count, crash, playing_session};
+use crate::authoring::played;
 use crate::controls::Controls;
 
 /// The scene without the future beyond the cursor and without the user's actions.
@@ -144,4 +145,42 @@ fn a_code_with_too_many_steps_stops_at_its_time() {
     let (other, replay) = Session::with_code(&code.encode()).unwrap();
     assert_eq!(replay, Replay::Exact);
     assert_eq!(other.now_us(), 3 * SECOND_US);
+}
+
+/// Plays the first step of a tour in which two leaders are about to be elected. Returns the step that is then shown,
+/// and the details that are open.
+fn play_toward(goal: &str, frame_us: u64) -> (usize, Selection) {
+    let script = format!(
+        "title: Two leaders
+at 0 ms:
+    switch off majority
+    partition S1, S2 | S3, S4, S5
+    time out S1, S4
+    say: Press Play.
+    goal: {goal} | Two leaders
++200 ms:
+    say: Done."
+    );
+    let example = Rc::new(played(&script).example);
+    let mut session = Session::new(1);
+    session.update(Action::OpenExample { example, stop: 0 });
+    for action in [Action::GoToStop(0), Action::SetSlowdown { milli: 1_000 }, Action::Play] {
+        session.update(action);
+    }
+    while session.is_playing() {
+        assert!(session.now_us() < SECOND_US, "playback never pauses");
+        session.tick(frame_us);
+    }
+    let scene = session.scene();
+    (scene.example.as_ref().unwrap().reached, scene.selection)
+}
+
+#[test]
+fn a_violation_pauses_before_a_later_stop_but_not_instead_of_its_own() {
+    for frame_us in [1_000, 250_000] {
+        let later = play_toward("violated election-safety for 50 ms", frame_us);
+        assert_eq!(later, (1, Selection::Guarantees), "{frame_us}");
+        let at_once = play_toward("violated election-safety", frame_us);
+        assert_eq!(at_once, (2, Selection::Nothing), "{frame_us}");
+    }
 }
