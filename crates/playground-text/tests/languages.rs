@@ -104,6 +104,7 @@ const LATIN_IN_CHINESE: &[&str] = &[
     "zh",
     // Document formats.
     "UTF",
+    "BOM",
     "PDF",
     "RTF",
     "Word",
