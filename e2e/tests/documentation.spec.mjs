@@ -253,9 +253,9 @@ test("on a phone, a log table has a key, whole values, and notes beside roles", 
   // The value is not clipped, and is one line high.
   const size = await value.evaluate((label) => ({
     overflow: label.scrollWidth - label.clientWidth,
-    height: label.clientHeight,
+    lines: Math.round(label.clientHeight / parseFloat(getComputedStyle(label).fontSize)),
   }));
-  expect(size).toEqual({ overflow: 0, height: 13 });
+  expect(size).toEqual({ overflow: 0, lines: 1 });
   const [heading, label] = await Promise.all([host.locator(".who").first().boundingBox(), value.boundingBox()]);
   expect(label.x).toBeGreaterThan(heading.x + heading.width);
 });
