@@ -324,3 +324,23 @@ fn the_tour_waits_for_a_write_to_the_old_leader() {
     play_until_paused(&mut session);
     assert_eq!(example_on_screen(&mut session).reached, 7);
 }
+
+/// The caption says that the client has retried, however long the reader has taken to heal the network.
+#[test]
+fn the_tour_waits_for_the_overwritten_write() {
+    let library = library(Lang::En);
+    for wait_us in (0..2_000_000).step_by(100_000) {
+        let mut session = open(&library, "tour", 6);
+        session.update(Action::WriteNext);
+        let us = session.now_us() + wait_us;
+        for action in [Action::SeekTo { us }, Action::Do(Command::HealAll), Action::Play] {
+            session.update(action);
+        }
+        while session.is_playing() {
+            assert!(session.now_us() < us + 3_000_000, "stalled after {wait_us} µs");
+            session.tick(250_000);
+        }
+        assert_eq!(example_on_screen(&mut session).reached, 8);
+        assert_eq!(session.holds("everybody has y=2"), Ok(true), "after {wait_us} µs");
+    }
+}
