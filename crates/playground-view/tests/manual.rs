@@ -7,14 +7,12 @@ use playground_text::Lang;
 use playground_view::library;
 
 const PAGE: &str = "../../docs/examples.md";
-/// A caption is cut at the first comma, colon or period after this many bytes, so that it stays recognizable.
-const CAPTION_BYTES_MIN: usize = 24;
 const HEAD: &str = "\
-# Examples and their steps
+# Examples
 
 Open one with `<raft-playground example=\"split-vote&step=2\">`, or on the page with \
 `#example=split-vote&step=2`. An example
-about a rule also exists with that rule on: put `with-` before its name.
+about a rule also exists with that rule on: put `with-` before its ID. `cargo xtask lines` prints the captions.
 
 `UPDATE_GOLDENFILES=1 cargo test -p playground-view --test integration manual::` writes this page \
 from the [scenarios](scenarios.md).
@@ -41,45 +39,19 @@ fn render_page() -> String {
             continue;
         }
         writeln!(page, "\n## {}\n", chapter.title).unwrap();
-        page.push_str("| name | title | steps |\n| --- | --- | --- |\n");
+        page.push_str("| ID | Title | Steps |\n| --- | --- | --- |\n");
         for example in &chapter.examples {
-            let steps = steps_cell(example);
+            let steps = step_count(example);
             writeln!(page, "| `{}` | {} | {steps} |", example.id, example.title).unwrap();
         }
     }
     page
 }
 
-/// A table cell with each step's number and the beginning of its caption.
-fn steps_cell(example: &Example) -> String {
-    let mut lines = Vec::new();
-    for (step, stop) in (1_usize..).zip(&example.stops) {
-        // The page doesn't count a tour's conclusion as a step.
-        let is_conclusion = example.has_goals() && example.puzzle().is_none() && step == example.stops.len();
-        let label = if is_conclusion {
-            "End".to_owned()
-        } else {
-            step.to_string()
-        };
-        lines.push(format!("**{label}** {}", beginning(&stop.text)));
+/// The page doesn't count a tour's conclusion as a step, and a puzzle's later steps are its solution.
+fn step_count(example: &Example) -> usize {
+    match example.puzzle() {
+        Some(_) => 1,
+        None => example.stops.len() - usize::from(example.has_goals()),
     }
-    // A puzzle's later captions give its solution away.
-    if example.puzzle().is_some() {
-        lines.truncate(1);
-    }
-    // An unescaped bar would end the cell.
-    lines.join("<br>").replace('|', "\\|")
-}
-
-/// The first clauses of a caption, enough to recognize it.
-fn beginning(caption: &str) -> String {
-    let caption = caption.replace('\n', " ");
-    let ends = [". ", "? ", "! ", ": "]
-        .iter()
-        .flat_map(|mark| caption.match_indices(mark));
-    let end = ends
-        .map(|(offset, _)| offset)
-        .filter(|&end| end > CAPTION_BYTES_MIN)
-        .min();
-    caption[..end.unwrap_or(caption.len())].trim_end_matches('.').to_owned()
 }
