@@ -81,20 +81,20 @@
 //! let configuration = Configuration::new([NodeId(1), NodeId(2), NodeId(3)]);
 //! let mut disks = vec![Stable::<u64>::new(configuration); 3];
 //! let mut nodes: Vec<Node<u64>> = (1..=3)
-//!     .map(|id| Node::new(NodeId(id), Settings::default(), disks[id as usize - 1].clone(), id))
+//!     .map(|id| Node::new(NodeId(id), Settings::production(), disks[id as usize - 1].clone(), id))
 //!     .collect();
 //! let mut applied = vec![Vec::new(); 3];
 //! let mut inputs: Vec<(usize, Input<u64>)> = Vec::new();
 //! let mut effects = Effects::new();
 //!
-//! for now in (0..2_000_000).step_by(1_000).map(Instant) {
+//! for now in (0..5_000_000).step_by(1_000).map(Instant) {
 //!     for at in 0..3 {
 //!         nodes[at].tick(now, &mut effects);
 //!         // In this example, writes become durable and messages arrive within a millisecond.
 //!         for (_, input) in inputs.extract_if(.., |(to, _)| *to == at) {
 //!             nodes[at].step(now, input, &mut effects);
 //!         }
-//!         if now == Instant(1_000_000) && nodes[at].leader() == Some(nodes[at].id()) {
+//!         if now == Instant(4_000_000) && nodes[at].leader() == Some(nodes[at].id()) {
 //!             nodes[at].step(now, Input::Propose(42), &mut effects);
 //!         }
 //!         for effect in effects.drain() {
