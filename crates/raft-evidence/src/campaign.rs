@@ -12,6 +12,13 @@
 //! A seed determines the whole campaign, starting with its [`Swarm`]: the cluster's configuration and the kinds of
 //! faults. Every command is recorded, so a failure can be replayed and shrunk. This file runs the phases and checks the
 //! world after each step. The phases are in `faults`, `standing`, `returns`, `strains` and `recovery`.
+//!
+//! Besides the simulator's properties, a campaign checks that:
+//!
+//! - the members in every snapshot and on every server match the log (`members`);
+//! - a removed server stops campaigning, and does not needlessly depose the leader (`liveness`);
+//! - in phases 2 to 4, nobody waits for an answer that a server could give (`waits`), and no server receives more
+//!   traffic than the settings, the elapsed time and the work justify (`cost`).
 
 pub(crate) mod erasure;
 mod faults;

@@ -6,6 +6,9 @@
 //! The history is edited as a *script*, a list of commands with their times. Each pass proposes a simpler script and
 //! plays it. If the problem still occurs, that script becomes the new `best`. A budget of simulated time limits the
 //! search.
+//!
+//! A script has times rather than step numbers, because removing a command shifts the steps of all later ones. The
+//! shrunk history violates the same property, though not always in the same way.
 
 #[cfg(test)]
 mod tests;
