@@ -5,6 +5,21 @@
 // Every test runs in Chromium. A test with `@firefox` in its title also runs in Firefox, which takes twice as long. The
 // tag is for what browsers do differently: input events, focus, fonts, the canvas, workers, loading and security
 // policies.
+//
+// When you write a test:
+//
+// - Never sleep for a fixed time. Wait for a condition, or count frames to show that something does not happen.
+// - Don't wait for an animation, unless pace is the test's subject. Call `hurry()` before pressing Play or Next, and
+//   before opening an example, which plays to its first caption. For a state that doesn't last, use
+//   `hurryUntil(condition)`. A journey can use the speed slider, with `speedUp()`.
+// - Look the page's texts up by key; see `support/texts.mjs`. Captions, articles, users' input and the messages of
+//   JavaScript exceptions are not in the catalog, so spell them out.
+// - To measure Chinese text, call `needsChineseFont()` or loop over `measurable(languages)`, which skip that part
+//   without a font. No test may depend on any other font being installed.
+// - To reproduce a race, force the order of its events: `busy.spec.mjs` never lets a timer fire, and `arrival.spec.mjs`
+//   holds files back.
+//
+// `cargo xtask test --quick` and `--ci` don't write ../dist; `cargo xtask build --quick` puts their page there.
 
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";

@@ -1,5 +1,12 @@
-// Random input stops nothing. A test run tries a few seeds, and the nightly run many more; see
-// docs/contributing/development.md.
+// Clicks, drags and types at random, with and without simulated browser translation. It fails on a panic, a console
+// error, sideways scrolling or a text such as `NaN`. A test run tries a few seeds, and the nightly run many more.
+//
+// A seed repeats exactly on the same build, browser and fonts; `RANDOM_FROM`, `RANDOM_SEEDS` and `RANDOM_STEPS` choose
+// what runs. Each run lists its steps in a `steps.txt` under `e2e/results/`.
+//
+// Each seed also sends `--until` commands to a figure while it presses the line controls, the remote's keys and "To
+// step". Every command must settle once, going back must leave it pending, and "To step" must interrupt it.
+// `crates/playground-session/tests/session/place.rs` checks the same without a browser.
 
 import { writeFile } from "node:fs/promises";
 

@@ -1,4 +1,5 @@
-// Slows the pages' processor, as `cargo xtask test --throttle N` asks.
+// Slows the pages' processor, as `cargo xtask test --throttle N` asks. It stops and continues their process
+// every few milliseconds, which needs Linux or macOS.
 //
 // A busy machine won't do, because it still runs most of a page's tasks at full speed. Chromium's own throttling spins
 // on a whole core for each open page, even an idle one, so a small machine can run few tests at once, and slows them

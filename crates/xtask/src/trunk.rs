@@ -1,4 +1,6 @@
 //! The hooks that `Trunk.toml` calls, and CI's test of the page that Trunk builds.
+//!
+//! Trunk downloads `wasm-bindgen` and `wasm-opt` unless they are on the `PATH`.
 
 use std::env;
 use std::path::Path;

@@ -2,6 +2,9 @@
 //!
 //! In the page's crates, a slow test is marked `#[ignore = "slow"]`. The others run unoptimized, with the libraries
 //! that the page's build has compiled. The slow ones and the other crates' tests are optimized.
+//!
+//! A slow test is usually a sweep over all examples, many seeds or a huge input, or a test that calls cargo. A search
+//! that is too long for CI can take a fixed sample when `SAMPLED_TESTS` is set, as it is by `test --ci`.
 
 use std::process::Command;
 

@@ -4,6 +4,11 @@
 // selectors must select that element or something inside it. `:where(.logs) .next` does so without adding specificity.
 //
 // The sheets in `page/` arrange the parts, so they can use what any sheet owns, and the children of the frame's boxes.
+// `web/build.mjs` concatenates the sheets folder by folder, with `page/` last.
+//
+// One rule is not checked: after a `:has()`, end a selector with a class or with tags, as in
+// `> :where(div, section, p, ul):not(.panel)`. A single rule that ends in `*` or a bare `:not()` makes Chromium restyle
+// the whole playground whenever any `:has()` changes.
 
 import { basename } from "node:path";
 
