@@ -1,3 +1,11 @@
+# To try the shell installer on Linux, install dist, add a `repository` field with any GitHub address to
+# crates/raft-trace/Cargo.toml, as this action does, and run:
+#
+#     touch THIRD-PARTY-LICENSES
+#     dist build --artifacts host --target x86_64-unknown-linux-musl
+#     python3 -m http.server --bind 127.0.0.1 --directory target/distrib 8000 &
+#     HOME=$(mktemp -d) RAFT_TRACE_DOWNLOAD_URL=http://127.0.0.1:8000 sh target/distrib/raft-trace-installer.sh
+
 name: dist
 description: Installs Rust and the version of dist that dist-workspace.toml names, and tells dist the repository's address.
 
