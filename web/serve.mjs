@@ -9,6 +9,8 @@
 // - The first such line also starts the server, and the script prints "listening".
 //
 // The script exits when its input closes, so it never outlives `cargo xtask`.
+//
+// The server runs on Node because Rust libraries would have to be compiled before the first page.
 
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";

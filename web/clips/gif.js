@@ -1,6 +1,9 @@
 // Encodes a clip's frames as an animated GIF, in a browser or in Node.
 // All frames share one palette, so that no color flickers,
 // and each frame holds only the pixels that have changed.
+//
+// The encoder is gifenc, without dithering. It has no dependencies and takes one frame at a time; holding all frames
+// would take gigabytes. On the page, each frame is a task on the main thread, because workers cannot draw SVG.
 
 import { GIFEncoder, nearestColorIndex, quantize } from "gifenc/dist/gifenc.esm.js";
 

@@ -2,6 +2,10 @@
 // Continue, leads through the scene's story and then on to the next scene.
 //
 // A button has all its labels in the template, each with a `data-for` that names when it is shown.
+//
+// The element's Play would only let the cluster run, which in most figures shows nothing, so Play is offered only after
+// a story or once the reader has left it. At a prediction, Continue first leads to the question and then shows the
+// answer, so that it never stops a reader.
 
 import { finishGuess, revealAnswer } from "./exercises.js";
 import { commandsOf, isGuess, playgroundOf, queryAll, sceneOf, withoutPlayback } from "./parts.js";

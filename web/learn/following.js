@@ -4,6 +4,8 @@
 //
 // Sentences and stages have their condition in `data-if`, in the scenario language. A figure's own sentences come
 // first, followed by the page's general ones in `#usual`.
+//
+// The captions belong to the article rather than to the playground, so that they have the reader's font size.
 
 import { evaluateConditions, fillPlaceholders, joinNames, queryAll, sceneOf, sentencesOf } from "./parts.js";
 

@@ -1,4 +1,7 @@
 // Runs the tutorial offline: cached by the browser after a visit, or opened from disk.
+//
+// The service worker requires HTTPS or localhost. Its scope is the whole folder, because a narrower one would miss the
+// experiments' worker.
 
 import { keepOffline } from "../element/loading/offline.js";
 

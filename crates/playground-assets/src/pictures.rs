@@ -6,6 +6,8 @@
 //!
 //! Drawing also checks the tutorial. It fails if an exercise does not have exactly one right choice, or if a button's
 //! result depends on what the reader did before.
+//!
+//! Native code draws the pictures, because the build has no browser and checked-in images would go stale.
 
 #[cfg(test)]
 mod duration;

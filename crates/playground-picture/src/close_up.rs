@@ -7,7 +7,8 @@
 //! ```
 //!
 //! It takes the largest [`Form`] that has room. It may cover links, walls and the crosses of lost messages, but no
-//! server and no text.
+//! server and no text. The messages that it would cover are left out. While playback is paused, the close-up of a
+//! clicked message avoids the other messages if it can, so that they can be clicked too.
 
 use playground_model::{Comparison, Phase, Scene, Side, Verdict};
 use playground_text::Text;

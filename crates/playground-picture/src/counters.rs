@@ -9,6 +9,8 @@
 //! emphasizes the election or the commit. That brief emphasis is called an *effect*.
 //!
 //! A *stranded* leader is one that cannot reach a majority.
+//!
+//! A healthy leader's no-op has no tally unless a line is about it, because a newcomer takes its commit for a write.
 
 use playground_model::situation::{Fate, Write};
 use playground_model::{

@@ -5,6 +5,8 @@
 //!
 //! Most effects are drawn at a server's tray. A tray has a *slot* for each log index that it shows. The words that go
 //! with an effect are in `notes`.
+//!
+//! A steady stream of commits has no effects.
 
 use playground_model::{Effect, EffectKind, EntryState, EntryView, Layer, Layers, MessageView, Role, Scene};
 

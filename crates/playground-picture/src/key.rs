@@ -3,6 +3,9 @@
 //!
 //! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. Items flow
 //! into centered rows, like words in a paragraph.
+//!
+//! A still has no legend, so it needs the key, and lists only its own marks. A puzzle gets the same key as free play,
+//! because the marks of its solution would give it away.
 
 use playground_model::{EntryState, Layer, Layers, LogRow, MessageKind, Scene, Symbol};
 use playground_text::{Lang, Text, picture as words};

@@ -9,6 +9,9 @@
 //! another is reduced to signs.
 //!
 //! Routes also depend on the [`Barriers`].
+//!
+//! Whether a message has words depends on the layout and the example, so it keeps its form during playback. It loses
+//! its words only while it recedes, and a refusal or an answer gains them while a line is about it.
 
 use std::mem::{Discriminant, discriminant};
 

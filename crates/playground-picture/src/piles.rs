@@ -1,4 +1,7 @@
 //! Keeps the texts of moving messages from piling up. A paused picture separates its messages instead; see `spacing`.
+//!
+//! Messages of one kind that touch on their way from one sender or to one receiver are drawn as one, with a count. A
+//! message fades while it passes behind another message, a tray or a client.
 
 use std::mem::discriminant;
 

@@ -4,6 +4,9 @@
 //! in the same order as the page, and adds the table of logs if its [`Arrangement`] has one.
 //!
 //! The *ring* is the drawing of the servers in a circle. *Marks* are its moving parts, such as messages and timers.
+//!
+//! `toSVG()` and the printed full page are portrait, because they appear in a column of text. Only images for slides
+//! are landscape.
 
 use std::rc::Rc;
 

@@ -5,6 +5,9 @@
 //!
 //! A [`Tally`] has one mark per voter, in one group or, in joint consensus, two. It is *met* if each group has a
 //! majority. Elections use the same type, so a copy is marked like a granted vote.
+//!
+//! The tally shows what the leader knows, because that decides a commit. A trace lacks that knowledge, so its tally
+//! counts the copies themselves.
 
 use playground_model::situation::Leader;
 use playground_model::{Copies, Effect, EffectKind, EntryState, Outlook, Tally, VoteState, label};

@@ -5,6 +5,9 @@
 //!
 //! Only events that a timeline always remembers are considered, so the result does not depend on how the cursor got
 //! there.
+//!
+//! The lights are not part of the scene, because they fade between events. They fade in cluster time, so a moment
+//! always looks the same.
 
 use playground_model::clauses::{Act, Clause, Light, Lights};
 use raft_core::{ElectionStyle, Rules};

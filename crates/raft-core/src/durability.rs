@@ -3,6 +3,9 @@
 //! The durable index can fall as well as rise. Suppose that write 1 holds entries 3 to 5, and write 2 then replaces
 //! everything from entry 4 on. When write 1 becomes durable, only entry 3 counts, because the entries 4 and 5 on the
 //! disk are no longer those in the log.
+//!
+//! A crash during a truncation can leave either version of the log. An entry is therefore durable only when the latest
+//! write to its index and all earlier writes are, so the durable part of the log is always a prefix.
 
 use alloc::collections::VecDeque;
 

@@ -1,5 +1,8 @@
 //! The interface between a node and its *host*, the program that runs it and does all I/O. The host passes in each
 //! [`Input`], and carries out the [`Effect`]s that result.
+//!
+//! Even a proposal is answered with an effect rather than a return value, because a single ordered output is easier to
+//! record and replay.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,4 +1,6 @@
 //! Snapshots (§7): the state machine as of one index, which replaces all entries up to that index.
+//!
+//! Every log begins with a snapshot, initially an empty one at index 0 that holds the first configuration.
 
 use alloc::vec::Vec;
 

@@ -2,6 +2,10 @@
 //!
 //! An attempt is a recording. It must begin with the history that the task's author set up, continue with allowed
 //! moves only, and meet the task's goals. A *move* is one action by the reader, and can consist of several commands.
+//!
+//! The judge replays the recording by itself and counts commands, not clicks, so undoing, branches and links cannot
+//! change a verdict. It rejects a forged link whose commands have impossible moments, which would keep every timer from
+//! firing.
 
 use crate::allowed::Allowed;
 use crate::progress::{Forged, GoalProgress};

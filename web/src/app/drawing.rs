@@ -9,6 +9,10 @@
 //! [`App::refresh`] fetches a scene at some [`Pace`]. If a render is needed, the [`Phase`] is `Rendering` until
 //! [`App::end_render`], and then `Shown`. A seek renders only the ring and leads to `Behind` instead. From there,
 //! [`App::catch_up`] renders one more part whenever the browser is idle, until the scene on screen is the player's.
+//!
+//! If the user makes a change that replaces most of the page, such as switching the cluster or the language, it is
+//! rendered a frame later. The app's messages are still handled at once, but in that frame the document shows the old
+//! cluster and time stands still.
 
 use std::cell::Cell;
 use std::rc::Rc;

@@ -5,6 +5,9 @@
 //!
 //! A running loop goes from `Requested` to `InFrame` when the browser calls back. The app handles the frame and calls
 //! [`Frames::request_next`], which leads back to `Requested`, either directly or after a wait in `Resting`.
+//!
+//! When only timers move, and slowly, the loop skips three frames out of four, because most of a frame's cost is
+//! browser overhead. It also waits for a render in progress, which would otherwise never finish.
 
 use std::cell::Cell;
 use std::rc::{Rc, Weak};

@@ -1,6 +1,9 @@
 //! The first steps for new visitors: what Raft is for, what the cluster is doing, and an invitation to crash the
 //! leader. Once the visitor has done something, the invitation gives way to one instruction at a time, whose button
 //! carries it out. What follows is told line by line, up to a conclusion. A summary and three ways on come last.
+//!
+//! The log table, not the sequence diagram, fills the panel under Start here. It changes only when a log does, while a
+//! diagram scrolls with every message.
 
 use playground_session::model::exercise::Hint;
 use playground_session::model::first_steps::{Awaited, INSTRUCTIONS, Instruction, Prompt, Told};

@@ -9,6 +9,9 @@
 //!
 //! For a new scene, the app calls [`LogScroll::note_focus`], [`LogScroll::columns`] and [`LogScroll::after_render`], in
 //! that order. It calls [`LogScroll::measure`] after a scroll or a resize, and whenever `after_render` asks for it.
+//!
+//! Measure and scroll the table only after it has fully rendered. Yew yields after 16 ms, and new headers over old rows
+//! would look as if the user had scrolled back.
 
 use std::cell::Cell;
 

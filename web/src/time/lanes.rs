@@ -11,6 +11,8 @@
 //! the cursor. Nothing rendered here depends on the current time. The painter moves the cover and the cursor, and
 //! writes the slider's `aria-valuenow`, from which the keyboard listener reads the time. (The *painter* is the
 //! code that updates the DOM directly in each animation frame, without a Yew render.)
+//!
+//! The cover shrinks to reveal a lane, because a growing lane would repaint all its marks.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;

@@ -4,6 +4,9 @@
 //! as a list of [`Part`]s (not the page's `ui::Part`). A part with a text becomes a row that can be focused; the other
 //! parts are decoration. Only one row is a tab stop, the selected or else the last one, and the arrow keys reach the
 //! rest.
+//!
+//! The diagram is not drawn until its area has been measured, or the first opening would draw it twice. A figure keeps
+//! its tallest step's height, so that Next stays under the pointer.
 
 use std::rc::Rc;
 

@@ -1,4 +1,7 @@
 //! Seats the clients along the picture's edge. `surroundings` defines spots and says which of them are free.
+//!
+//! In an example, a client sits near the server that it asks most, and on that server's side of any wall if the edge
+//! has room there. To make room, the ring gives up some width, height or scale, but never detail.
 
 use super::ring::neighbors;
 use super::{Point, Rect, Ring};

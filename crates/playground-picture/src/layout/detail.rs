@@ -1,6 +1,13 @@
 //! The levels of detail at which the ring of servers can be drawn, and the sizes and fonts at each level.
 //!
 //! A row of height 0 is omitted. Sizes are in the ring's own units, which `Ring::scale` converts to pixels.
+//!
+//! Five servers get full detail on a laptop, where messages have words. In an article's column and on a phone they get
+//! the compact and small levels, whose wordings are shorter. Below about 350×310 pixels they get the mini level, whose
+//! entries are colored blocks unless the cards can be wider.
+//!
+//! Below full detail, entries are also blocks from 50 automatic writes a second on, so that a tray reaches back to the
+//! followers' last entries.
 
 use super::Font;
 

@@ -1,5 +1,7 @@
 //! Converts between times and positions, for the servers' circular timers, the timeline and its slider. The timeline
 //! has one *lane* per server, with a *mark* for each notable event.
+//!
+//! All timer arcs share one scale, so the shortest arc runs out first.
 
 use playground_model::{Mark, Timer};
 

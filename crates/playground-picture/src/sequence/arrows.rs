@@ -16,6 +16,9 @@
 //! ```
 //!
 //! Each row is a [`Part`]: its shapes, the area that they take, and what a click selects.
+//!
+//! In a diagram with a plot, each receiver of a broadcast has its own arrow, because one line with several heads can be
+//! read as a relay.
 
 mod label_layout;
 mod lines;

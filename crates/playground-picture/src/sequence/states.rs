@@ -6,6 +6,10 @@
 //! past what it draws.
 //!
 //! Headings and entries come in several *wordings*, from long to short. The longest one that fits is drawn.
+//!
+//! The table has a row for each index, because a lifeline's column is too narrow for a log. A script that was written
+//! for the ring gets these tables, because its captions speak of logs and roles. A script with `show: sequence` has to
+//! ask for them, so that its live figure fits in the room of its image.
 
 use playground_model::{Actor, EntryState, Role};
 use playground_text::{Text, picture, sequence as words};

@@ -10,6 +10,10 @@
 //! Planning a reel and drawing a strip can take seconds on a slow phone, so both await a [`Checkpoint`] between pieces.
 //!
 //! The *reader* is the person who saves the clip.
+//!
+//! A clip is laid out once. The ring gets a margin, and the smallest of three heights at which it loses no detail. Its
+//! trays are cut to the longest log in any frame, whereas a figure keeps its full trays because its reader can add
+//! entries.
 
 mod calm;
 mod defaults;

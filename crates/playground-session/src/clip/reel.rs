@@ -1,5 +1,8 @@
 //! The frames of a clip. The picture holds still for each caption, and the director plans the passage between two
 //! captions as it does on the page.
+//!
+//! An example's caption describes one moment, so the picture holds still for at least half of its reading time, and
+//! then the caption turns gray.
 
 use playground_model::example::{Outline, Stop};
 use playground_model::prose::Span;

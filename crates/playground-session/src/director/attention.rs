@@ -3,6 +3,8 @@
 //! Cues of one kind that overlap, such as a candidate's four requests, form a *round*. The reader's *patience* is the
 //! number of rounds of each kind that get their full time. Each further round gets half the time of the one before,
 //! unless a line is about it.
+//!
+//! A puzzle keeps its waits until the reader's moves are certain to solve it.
 
 use std::mem::discriminant;
 use std::ops::Range;

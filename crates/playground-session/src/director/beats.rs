@@ -3,6 +3,13 @@
 //! The lines are the author's (`narration`), or else tell the weightiest happenings (`selection`). This file gives each
 //! line its moments, so that no two beats overlap. How long they take on screen is up to the `Film`.
 //! The line that is on screen is the *subtitle*.
+//!
+//! A moment counts steps as well as time, so actions at one instant are shown in turn. What a line names is
+//! highlighted, except for empty cells. If it names most of the cluster, only the server that acts is highlighted. When
+//! something else happens, the line turns gray.
+//!
+//! An example starts where its sequence diagram does, after an election that only sets the stage, unless the author
+//! narrates that election. If its first line has no event, it starts 10 ms earlier, so that the picture moves.
 
 mod decisions;
 mod folding;

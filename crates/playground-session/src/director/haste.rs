@@ -1,7 +1,9 @@
 //! Keeps free play up with a user who acts faster than the effects can be shown.
 //!
-//! *Haste* is a factor on the speed of a quiet cluster and of waits. Nothing then plays slower than a quiet cluster.
-//! It applies from the second of two actions in quick succession until the user rests.
+//! *Haste* is a factor on the speed of a quiet cluster and of waits. Nothing then plays slower than a quiet cluster. It
+//! applies from the second of two actions in quick succession until the user rests. Time that was lost to a lesson's
+//! film is made up for, and the haste lasts while a leader could commit requests that are queued or were sent to a
+//! crashed server. Puzzles and constant speeds keep their pace.
 
 /// An action's effects take about this long to show, so an action that follows sooner is a quick one.
 const REST_US: u64 = 2_500_000;

@@ -1,4 +1,6 @@
 //! Times a passage. The motion under a line lasts as long as the line takes to read, and the rest passes quickly.
+//!
+//! Only a line with too little motion holds the picture still.
 
 use std::ops::Range;
 

@@ -10,6 +10,9 @@
 //! 3. For each moment: its [target](LinkTarget), its title and its note.
 //!
 //! Extra fields in a record are ignored, so that more can be added within version 1.
+//!
+//! Beginning with the moment lets the link open without showing another cluster first, at the cost of containing that
+//! moment twice.
 
 use playground_text::{Text, lesson as words, problems};
 use raft_sim::{pack, unpack};

@@ -10,6 +10,9 @@
 //! solution out of the script for a link.
 //!
 //! Nothing here changes a session by itself: a [`Navigation`] says what the page has to do.
+//!
+//! A lesson is not part of the session, because it outlives many sessions. The lesson being taught is a copy, and the
+//! user's own is reloaded before each edit in case another tab has changed it.
 
 mod grader;
 mod hand_in;

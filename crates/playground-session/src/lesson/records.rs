@@ -1,5 +1,7 @@
 //! A text format with one record per line and tabs between the fields. Within a field, `\t`, `\n` and `\\` stand for a
 //! tab, a line break and a backslash.
+//!
+//! Lessons and saved visits use this format. Stored data needs its parser forever, so serde could not replace it.
 
 /// Appends one record to `text`.
 pub(super) fn write(text: &mut String, fields: &[&str]) {

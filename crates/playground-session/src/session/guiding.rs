@@ -1,5 +1,8 @@
 //! Connects the first steps to the session: carries out their instructions, begins an episode when the reader takes
 //! one, and suspends the lesson while the reader experiments.
+//!
+//! Going back to the lesson returns to the history that the reader left, because an experiment can leave a cluster in
+//! which no instruction works, such as one with two members or with every message lost.
 
 use playground_model::Action;
 use playground_model::first_steps::{Instruction, Prompt, Told};

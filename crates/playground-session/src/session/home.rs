@@ -1,4 +1,6 @@
 //! The *home* is the user's own cluster, set aside while an example or a row of the failure table is open.
+//!
+//! It is set aside whole, because a recording's code has no branches or undo history.
 
 use playground_model::Selection;
 use raft_sim::Code;

@@ -1,7 +1,9 @@
 //! The *opening* is the history that plays on a first visit and in a plain embed: an uncontested election and one
 //! write.
 //!
-//! The opening is an ordinary recording. The user's first command replaces whatever is still to come.
+//! The opening is an ordinary recording. Its seed is fixed, because about half of all random first elections have
+//! several candidates. The user's first command replaces whatever is still to come, so that no unseen branch is left
+//! behind.
 
 use std::cell::RefCell;
 use std::ops::Range;

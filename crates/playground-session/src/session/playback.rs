@@ -2,6 +2,9 @@
 //!
 //! A speed is a *slowdown*: real time per cluster time, in thousandths. 25,000 is 25 times slower than real time.
 //! While playback is paced, the director sets the speed, and the slowdown only scales its film.
+//!
+//! Unlike the time slider, a script's `seek` does not pause playback. A violation does, but only shows a marker while
+//! the user drags the slider.
 
 use playground_model::Action;
 

@@ -1,7 +1,7 @@
 //! Crashes, partitions, repairs and writes that happen by themselves.
 //!
 //! Each *turn* is one ordinary command at the end of the history. What it is and when it comes depend only on that
-//! history and its seed, not on the frames.
+//! history and its seed, not on the frames. A link therefore replays the turns without the switch for random faults.
 
 use std::collections::BTreeMap;
 

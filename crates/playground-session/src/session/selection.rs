@@ -2,6 +2,8 @@
 //!
 //! The selections work like a browser's history: `select` adds the old selection to a trail, and `go_back` returns
 //! along it. Selecting a server also marks it for the keyboard, and the mark stays when the selection moves on.
+//!
+//! A key marks a server without opening a panel, so the user can type `1 T 3 T` while watching “What happened”.
 
 use playground_model::Selection;
 use playground_view::in_flight;

@@ -1,4 +1,7 @@
 //! Undo and redo. Each first goes through the changes to the cluster on screen, and then to the neighboring cluster.
+//!
+//! Undo rewinds to the moment of the change, because no command un-crashes a server. It also pauses if playback was
+//! paused there.
 
 use playground_text::{Text, undo as words};
 

@@ -8,6 +8,9 @@
 //!
 //! A *step* of the simulation can produce several events. Events are numbered from 1, so the number of events so far,
 //! `World::events`, is also the ID of the latest one.
+//!
+//! Of the automatic workload, the story reports only retries and stale reads, because the rest would bury everything
+//! else.
 
 mod clients;
 mod commands;

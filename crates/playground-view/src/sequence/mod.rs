@@ -13,6 +13,9 @@
 //! ```
 //!
 //! The replay is kept from one diagram to the next, so that playback only has to record the new events.
+//!
+//! The window is bounded, so a diagram's cost does not depend on the history's length. Virtual scrolling would need
+//! every row's position, and therefore a replay of the whole history.
 
 mod events;
 mod folding;

@@ -15,6 +15,9 @@
 //! A routine message can later turn out to *matter*, and is shown from that step on. This happens if it changes its
 //! receiver, gets a new answer, is the first on its link to be lost or to get through again, or belongs to an exchange
 //! that has a caption or a note.
+//!
+//! The recorder also notes which request each reply answers, from the simulator's causes. A trace has no causes, so
+//! there a reply answers the last message that its sender received.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::mem::discriminant;

@@ -3,6 +3,8 @@
 //! At first, the leader accepts a command only if it fits under the limit. But a steady stream of small commands may
 //! never leave room for a large one. So once a small command has overtaken a refused one, the leader accepts any
 //! command while the waiting bytes are below the limit, which it then exceeds by at most one command.
+//!
+//! Reserving room for the refused command instead would block all writers until a retry that might never come.
 
 use super::Node;
 use crate::{Command, Entry, Index, Payload, Refusal};

@@ -3,6 +3,9 @@
 //! The leader records when each follower last replied, and to which *round*: heartbeats are numbered in rounds, and a
 //! reply echoes the number. When the quorum timer expires, the leader restarts it from the time at which it last heard
 //! from a majority, or steps down if that was an election timeout ago.
+//!
+//! A follower with a stalled disk still counts, because a leader cannot tell a stalled disk from a slow one. Stepping
+//! down would force an election whenever all disks are slow.
 
 use super::Node;
 use crate::role::Role;

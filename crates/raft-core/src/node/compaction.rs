@@ -3,6 +3,10 @@
 //! The log's *base* is the last entry removed. It can be lower than the snapshot's last entry, because a follower that
 //! is a little behind catches up faster from entries than from a snapshot. Removed entries may also stay in memory for
 //! a while, in the [`reserve`](super::reserve).
+//!
+//! Snapshots are for followers that have been away, which means silent for an election timeout, even through message
+//! loss. A leader keeps the entries that any other follower lacks, up to the largest of a snapshot's size,
+//! `uncommitted_bytes_max` and 64 KiB. The reserve has the same limit.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -8,6 +8,9 @@
 //! configuration entry, so it implies the initial members. A server that installs one keeps the members that it knows,
 //! and a server that already has one has *lost* its members. It asks its leader, which answers with a [configuration
 //! report](super::removal).
+//!
+//! Putting the initial configuration into an entry would shift every index in existing logs and links. Instead, a host
+//! can pass it to `Node::set_initial_configuration`, as the simulator does by default.
 
 use alloc::sync::Arc;
 

@@ -1,4 +1,8 @@
 //! Settings that change while the server runs, and the timers that were started under the old ones.
+//!
+//! Only the timers that contradict the new settings are replaced, because restarting all timers would change every
+//! history with such a change. A server that knows no leader keeps a timer that has become too short, since its early
+//! election deposes no one. The quorum timer always restarts.
 
 use super::Node;
 use crate::role::{Candidate, PreCandidate, Role};

@@ -3,6 +3,9 @@
 //! A removed voter finds out when it campaigns. A learner never campaigns, so the leader must contact it. The leader
 //! finds such learners in its old configurations. Compaction discards those, so each server also remembers the affected
 //! learners for a while, in `former_learners`.
+//!
+//! A learner that returns to a leader that has forgotten it, or was promoted while away, never learns of its removal.
+//! It is harmless, and its host must shut it down.
 
 use alloc::vec::Vec;
 

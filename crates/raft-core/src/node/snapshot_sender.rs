@@ -6,6 +6,8 @@
 //!
 //! Heartbeats are numbered in *rounds*, which replies echo. The leader notes the round in which it sent each chunk, and
 //! considers the chunk lost if the follower rejects a heartbeat from a later round.
+//!
+//! A reply leads to the next chunk only if it reports progress, or duplicated replies would multiply the chunks.
 
 use super::Node;
 use super::check_quorum::Response;

@@ -2,7 +2,8 @@
 //!
 //! A follower rejects entries that overtake earlier ones, and the leader sends them again. With a full window, this
 //! would happen to most messages. The leader therefore halves the window if a follower rejects entries again before
-//! catching up with what was sent, and doubles it once the follower has caught up.
+//! catching up with what was sent, and doubles it once the follower has caught up. On such a network, the window
+//! shrinks to about one batch, so a batch must hold what clients write in one round trip.
 
 use super::Node;
 use crate::{Command, Index, NodeId, Round};

@@ -2,6 +2,8 @@
 //!
 //! A zone only sets the latencies of links and says who starts as a learner. A zone outage is simulated with ordinary
 //! commands.
+//!
+//! No preset of zones is named after a product, because the simulator models none.
 
 mod text;
 

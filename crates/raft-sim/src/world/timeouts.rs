@@ -2,6 +2,10 @@
 //!
 //! The `TimeOut` command *forces* a server's timer to expire now. While a server's timeouts are *manual*, an election
 //! timer that expires without that command is postponed. `pos` is a server's position in `World::servers`.
+//!
+//! The timer is restarted rather than lengthened, because pre-votes, quorum checks and leases depend on its length.
+//! Manual timeouts are part of the configuration and end with an example's script, so that a reader who crashes the
+//! leader afterwards sees an election.
 
 use std::sync::Arc;
 

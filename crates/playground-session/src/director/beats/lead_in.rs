@@ -1,5 +1,8 @@
 //! Finds where a line appears: as its event, or the motion that leads up to it, is about to begin. Any wait before
 //! that belongs to the line before.
+//!
+//! A line must be on time: within a second of its appearing, its event has begun, or the chain of messages, the gesture
+//! or the comparison that leads to it. An idle wait counts toward the reading time of the line before.
 
 use playground_view::explain::happening::{Happening, Weight, What};
 use raft_sim::Moment;

@@ -3,6 +3,10 @@
 //! A group starts with the weight of its kind. It gains weight if the script has caused it or waited for it, and loses
 //! weight if its kind has come before. The heaviest groups are then told, each with its cause, up to a few lines.
 //! The `outcomes` of requests are told in any case.
+//!
+//! From the heaviest to the lightest, a group is essential (such as an action, or an event that the script has waited
+//! for), a turning point (a win or a step-down), a stage (a campaign or an append), a detail (a vote) or routine (a
+//! heartbeat or a repetition). One instruction takes one line, and “N ms pass” never stands for a write or an election.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

@@ -1,4 +1,6 @@
 //! Times the comparisons under a passage's lines. The picture waits before each decision, while the close-up is shown.
+//!
+//! The close-up is shown only during that wait, so it covers no reply and nothing moves behind it.
 
 use playground_model::{Comparison, Phase, Share};
 use playground_picture::layout::share;

@@ -9,6 +9,10 @@
 //!
 //! A *proof* is an attempt's recording, encoded as a [`Code`] for a link, so that anyone can replay and judge it. Moves
 //! that were loaded from a proof are not credited to the user.
+//!
+//! A puzzle restricts the moves but prescribes no solution. A random search cannot prove that no shorter solution
+//! exists, so the page says “best known”. A solution has captions, because a silent replay would not say what to do and
+//! when.
 
 use std::rc::Rc;
 

@@ -2,6 +2,8 @@
 //!
 //! After any other action, the reader has *strayed*. The cluster then plays freely, and no episode begins until it has
 //! settled.
+//!
+//! A film opens with a line and almost no cluster time, so a new film for every click would stop the cluster.
 
 use playground_model::first_steps::Instruction;
 use playground_model::situation::Situation;

@@ -2,6 +2,9 @@
 //!
 //! Its end is found by playing a copy of the history, and the sentence is worded from the cluster there. If the goal is
 //! not met soon, or a guarantee is violated on the way, there is no episode and playback goes on as in free play.
+//!
+//! Unlike a goal of the embedding page, an episode fires no events, and the reader's click shows at once, before its
+//! line. The pause before Heal is at a moment from which the overwrite comes before the client's retry.
 
 use std::rc::Rc;
 

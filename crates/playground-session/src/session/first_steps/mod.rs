@@ -5,7 +5,8 @@
 //! into actions, `asking` decides whether the lesson has asked for an action, and `episode` plans the film of what
 //! follows one.
 //!
-//! Tasks are noted while a scene is built, so only states that reach the screen count.
+//! Tasks are noted while a scene is built, so only states that reach the screen count. A puzzle's judge could check
+//! them too, but it would simulate the cluster again. The opening's write does not count as a task.
 
 mod asking;
 mod episode;

@@ -6,6 +6,9 @@
 //! one for all pairs of zones, or one for each pair.
 //!
 //! People also type informal layouts such as `2-2-1`. Those are rewritten in the standard syntax and then read again.
+//!
+//! The text includes the round trips, because two separate attributes would conflict while a script changes them one at
+//! a time.
 
 use std::fmt;
 use std::str::FromStr;
