@@ -17,7 +17,7 @@ const DOTS_PER_INCH = 72;
 const SIDE_MAX = 32_767;
 // Frames that are drawn ahead of the encoder. Node has four threads for such work.
 const FRAMES_AHEAD = Math.min(availableParallelism(), 4);
-// In files from earlier releases, this follows the stamp if there are boxes in place of some characters.
+// In files from earlier versions, this follows the stamp if there are boxes in place of some characters.
 const INCOMPLETE = " with missing glyphs";
 const CHARACTERS_SHOWN_MAX = 20;
 
