@@ -1,6 +1,7 @@
 //! Checks Raft's guarantees on a history.
 //!
-//! The checker knows only what the trace reports. Where that is not enough, it assumes that the guarantee holds.
+//! The checker knows only what the trace reports. Where that is not enough, it assumes that the guarantee holds. For
+//! example, an entry with an unknown term matches any other. So a program can start by logging only a few fields.
 //!
 //! The checker replays the history and examines the server that each event has changed. It remembers each term's first
 //! leader, the votes, and the entry that was first committed at each index. Later events must agree with these. Only

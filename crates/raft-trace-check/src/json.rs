@@ -2,7 +2,8 @@
 //!
 //! Programs write traces with `printf`, so this accepts what `serde_json` rejects: trailing commas, leading zeros, and
 //! strings with control characters, unknown escapes or bytes that are not UTF-8. Nested values stay text until their
-//! parts are needed, so a mistake in one spares the other fields. `docs/contributing/decisions.md` says more.
+//! parts are needed, so a mistake in one spares the other fields. Skipping a slightly malformed event would be worse,
+//! because a missing event can change the verdict.
 
 use std::borrow::Cow;
 

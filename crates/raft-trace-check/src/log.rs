@@ -1,4 +1,7 @@
 //! A server's log. A history saves a copy of every log every few thousand events, so copies share unchanged chunks.
+//!
+//! A log holds the IDs of entries and not their terms, because etcd's traces give only the lengths of logs. When a
+//! later message reveals an entry's term, that term appears in every log with the entry, even at earlier moments.
 
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! Puts the events of a run in order, and gives them times on one clock.
 //!
-//! Lines that several servers wrote to one file are already in order, even if the clocks disagree. If the times show
-//! otherwise, as in concatenated files, the lines are merged by time.
+//! Lines that several servers wrote to one file are already in order, because a process writes in order even if its
+//! clock is wrong. Only if time repeatedly jumps backward, as in concatenated files, are the lines merged by time.
 //!
 //! Either way, each server's clock is assumed to be ahead by a constant *offset*, which is estimated and subtracted. In
 //! a shared file, the estimate comes from neighboring lines. Otherwise it comes from the messages. A *position* is the

@@ -10,7 +10,8 @@
 //!
 //! Other projects use this crate as `raft_trace::run`, whose documentation has an example.
 //!
-//! The cluster's membership never changes, and all clocks are exact.
+//! The cluster's membership never changes, and all clocks are exact. A clock that drifted or jumped would cause false
+//! alarms for servers with leases.
 
 #![cfg_attr(not(test), warn(unused_crate_dependencies))]
 

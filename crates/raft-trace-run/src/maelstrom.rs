@@ -2,7 +2,8 @@
 //!
 //! A shim in the node's language (`shims/`) gives it a virtual clock and seeded random numbers, and runs its threads
 //! one at a time. Such a node does not report its state, so its role, term and commit index are taken from the messages
-//! that it sends, and the trace reader infers its log.
+//! that it sends, and the trace reader infers its log. Its variables are of no use, because they have no standard
+//! names. The shims don't interpret the messages; this module does that for both languages.
 //!
 //! | the shim reads | and answers |
 //! | --- | --- |

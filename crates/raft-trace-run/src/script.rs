@@ -3,6 +3,9 @@
 //!
 //! A script has conditions that last throughout, such as message loss, and timed *steps*, such as "crash the leader at
 //! 2 s". The faults end at `end_us`. A recovery phase can follow, in which the cluster must make progress again.
+//!
+//! A step can also wait for a `Trigger`, such as the next election. The paper's figure 8 needs three such moments in a
+//! row, which random timing almost never hits. Triggered steps also survive shrinking better.
 
 use std::ops::RangeInclusive;
 

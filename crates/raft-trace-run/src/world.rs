@@ -7,6 +7,9 @@
 //!
 //! Besides the trace, a run produces a story, which tells the user what the script has done. Servers are identified by
 //! their index, so S1 is 0.
+//!
+//! This world is separate from the playground's simulator, which seeks by cloning its nodes. A process cannot be
+//! cloned.
 
 mod answers;
 mod faults;

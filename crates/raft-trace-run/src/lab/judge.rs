@@ -7,7 +7,9 @@
 //! 3. A [`Halt`]: a server exits or floods the network, or the cluster does not recover after the faults.
 //!
 //! Any other broken rule is at most a warning. Students name their fields freely, so we can only guess which fields
-//! hold the log and the commit index, and a wrong guess must not fail a correct solution.
+//! hold the log and the commit index, and a wrong guess must not fail a correct solution. A real violation causes
+//! visible harm in some seed, which the search provokes by cutting off the servers that have a prematurely committed
+//! entry.
 //!
 //! For the report, a failed run is replayed with a journal of which line changes which field. `failures` describes
 //! what happened, and `detectors` look for the line that caused it. Both query the run through an [`Inquiry`], and

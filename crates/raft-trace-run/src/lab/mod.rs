@@ -4,6 +4,11 @@
 //! and where it keeps its state, and the usual search plays the seeds. `solution` runs the solution with the Go module
 //! in `go/`, and `judge` judges each run.
 //!
+//! A copy of the solution is rewritten, because the alternatives fall short. Go's `testing/synctest` gives virtual time
+//! but still schedules goroutines randomly, so a failure could be neither repeated nor shrunk. A patched runtime would
+//! need its own Go. Rewriting works with any ordinary Go, and it replaces single names such as `time.Now`, so the rest
+//! of each package stays real.
+//!
 //! # The Go module
 //!
 //! - `builder` copies the solution, drops the course's tester, and rewrites goroutines, channels, locks, clocks and

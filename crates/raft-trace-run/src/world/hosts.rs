@@ -10,6 +10,9 @@
 //!
 //! The trace records the answer's state just before anyone else can see it: before the early messages if there are any,
 //! and otherwise after the write.
+//!
+//! Because a server waits for its disk, as with `fsync`, the protocol needs no input that says that a write has
+//! finished.
 
 use std::collections::VecDeque;
 

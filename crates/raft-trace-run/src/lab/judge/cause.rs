@@ -2,6 +2,9 @@
 //!
 //! The failure is replayed with a *journal*, which records the line behind each write to a field of the student's Raft.
 //! If that proves a bug, the report names it as a `Cause`. Otherwise a `BlindSpot` says what could not be observed.
+//!
+//! A cause is named only if a line of code was seen to break a rule. Many bugs share one symptom, and a wrong cause
+//! costs a student more than none. So most stalls go unexplained, because missing code leaves no record.
 
 use playground_text::{Text, trace as words};
 use raft_core::Rule;

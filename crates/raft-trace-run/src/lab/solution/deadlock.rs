@@ -6,6 +6,9 @@
 //!
 //! For example, a goroutine sends on `applyCh` while it holds the Raft's mutex. The service that should receive from
 //! that channel is busy calling `Snapshot`, which needs the mutex. The chain is `Snapshot`, followed by the sender.
+//!
+//! A deadlock is reported only if the cluster stays stuck. Go lets one goroutine release another's lock, so a cycle of
+//! waiting goroutines proves nothing by itself.
 
 use std::cmp::Reverse;
 use std::iter::successors;

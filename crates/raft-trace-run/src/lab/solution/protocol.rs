@@ -3,7 +3,9 @@
 //! One process holds all servers of the cluster. This side decides when a message arrives or a server crashes. The
 //! program runs the student's code in virtual time and answers with a line of JSON.
 //!
-//! Each run gets a new process, so package variables never carry over. Messages and disks stay in that process.
+//! Each run gets a new process, so package variables never carry over. Messages and disks stay in that process,
+//! so they never cross the pipe, and a solution that polls costs no round trips.
+//!
 //! A command is a line with a word and numbers, the first of which is the time in microseconds:
 //!
 //! | command | answer |
