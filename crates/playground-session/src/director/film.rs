@@ -1,10 +1,8 @@
 //! A film says which moment and which line are on screen at each real time. It is plain data.
 //!
 //! In a [passage](Film::of_passage), the picture waits for the lines. In [free play](Film::of_free_play), it never
-//! waits, and the lines that there is no time to read are left out.
-//!
-//! Free play cannot wait, because the user may be about to act. A line that would come too soon after another is left
-//! out, unless it is weightier, or is a turning point, which then waits its turn.
+//! waits, because the user may be about to act. A line that would come too soon after another is then left out, unless
+//! it is weightier, or is a turning point, which waits its turn.
 
 mod comparisons;
 mod passage;

@@ -8,7 +8,7 @@
 //!
 //! `self.rule(…)` is always true in correct Raft. The other branches are the bugs that switching a rule off introduces.
 //!
-//! A follower never truncates its log below its commit index. With all rules on, such a request is corrupt or forged.
+//! With all rules on, a follower never truncates its log below its commit index. Such a request is corrupt or forged.
 //!
 //! No reply is sent until a new term is durable, so a follower whose writes outlast an election timeout cannot help a
 //! new leader.

@@ -5,7 +5,7 @@
 //! learners for a while, in `former_learners`.
 //!
 //! A learner that returns to a leader that has forgotten it, or was promoted while away, never learns of its removal.
-//! It is harmless, and its host must shut it down.
+//! Such a learner is harmless, and its host must shut it down.
 
 use alloc::vec::Vec;
 
