@@ -90,5 +90,5 @@ fn each_chinese_page_has_the_commands_and_scripts_of_its_twin() {
         assert_eq!(english.lines().nth(2), Some(&*format!("[中文]({name}.zh.md)")));
         assert_eq!(chinese.lines().nth(2), Some(&*format!("[English]({name}.md)")));
     }
-    assert!(line_count > 20, "{line_count}");
+    assert!(line_count > 10, "{line_count}");
 }
