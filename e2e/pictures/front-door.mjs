@@ -50,7 +50,8 @@ const cardHtml = (lang) => `<!doctype html>
   <meta charset="utf-8">
   <style>
     body { display: grid; grid-template-columns: 1fr 640px; gap: 28px; align-items: center; height: 630px; margin: 0 16px 0 56px;
-      font: 26px/1.45 Helvetica, Arial, sans-serif; color: #565d66; background: white; word-break: keep-all }
+      font: 26px/1.45 Helvetica, Arial, "Noto Sans CJK SC", sans-serif; color: #565d66; background: white;
+      word-break: keep-all }
     h1 { margin: 0 0 24px; font-size: 46px; line-height: 1.2; color: #16191d }
     raft-playground { height: 598px }
   </style>

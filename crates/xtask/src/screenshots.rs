@@ -12,7 +12,7 @@ pub(crate) fn run(_: &Flags) -> TaskResult {
         &[
             tools::FOR_PAGE,
             tools::FOR_CHROMIUM,
-            &[&tools::FIREFOX, &tools::CHINESE_FONT],
+            &[&tools::FIREFOX, &tools::LIBERATION_SANS, &tools::NOTO_SANS_CJK],
         ]
         .concat(),
     )?;

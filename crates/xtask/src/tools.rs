@@ -46,8 +46,8 @@ enum Source {
     Package(Package),
     /// A browser's package, and Playwright's name for that browser.
     Browser(Package, &'static str),
-    /// Any font for Chinese will do; this is the package to install if there is none.
-    Font(Package),
+    /// A font's package, and a fontconfig pattern. Any font that matches the pattern will do.
+    Font(Package, &'static str),
     Node(Node),
     /// Python with `venv`, which Debian ships separately; this is the package to install.
     Python(Package),
@@ -269,11 +269,32 @@ pub(crate) const SCREEN: Tool = Tool {
 pub(crate) const CHINESE_FONT: Tool = Tool {
     name: "a font with Chinese characters",
     purpose: "needed for the Chinese version of the page",
-    source: Source::Font(Package {
-        names: &["fonts-noto-cjk"],
-        programs: &[],
-        variable: None,
-    }),
+    source: Source::Font(NOTO_CJK_PACKAGE, ":lang=zh-cn"),
+};
+
+pub(crate) const NOTO_SANS_CJK: Tool = Tool {
+    name: "the font Noto Sans CJK",
+    purpose: "used for Chinese text in the committed pictures",
+    source: Source::Font(NOTO_CJK_PACKAGE, "Noto Sans CJK SC"),
+};
+
+const NOTO_CJK_PACKAGE: Package = Package {
+    names: &["fonts-noto-cjk"],
+    programs: &[],
+    variable: None,
+};
+
+pub(crate) const LIBERATION_SANS: Tool = Tool {
+    name: "the font Liberation Sans",
+    purpose: "stands in for Helvetica and Arial in the committed pictures",
+    source: Source::Font(
+        Package {
+            names: &["fonts-liberation"],
+            programs: &[],
+            variable: None,
+        },
+        "Liberation Sans",
+    ),
 };
 
 pub(crate) const GIT: Tool = Tool {

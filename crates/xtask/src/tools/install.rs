@@ -53,7 +53,7 @@ impl Tool {
     pub(crate) fn is_from_system(&self) -> bool {
         matches!(
             self.source,
-            Source::Package(_) | Source::Browser(..) | Source::Font(_) | Source::Python(_)
+            Source::Package(_) | Source::Browser(..) | Source::Font(..) | Source::Python(_)
         )
     }
 
@@ -90,7 +90,7 @@ impl Tool {
             Source::Program(program) => program.is_ready(&path()),
             Source::Folder(folder) => folder.is_ready(),
             Source::Package(package) | Source::Browser(package, _) => package.program().is_some(),
-            Source::Font(package) => font::has_chinese(package),
+            Source::Font(package, pattern) => font::is_installed(pattern, package),
             Source::Node(node) => node.check().is_ok(),
             Source::Python(_) => {
                 process::try_read(process::program("python3").args(["-c", "import ensurepip"])).is_some()
@@ -111,7 +111,7 @@ impl Tool {
             Source::Folder(folder) => announced(&|| folder.install()),
             Source::Package(package)
             | Source::Browser(package, _)
-            | Source::Font(package)
+            | Source::Font(package, _)
             | Source::Python(package) => {
                 if apt::can_install() {
                     announced(&|| package.install())
@@ -133,7 +133,7 @@ impl Tool {
             Source::Folder(folder) => folder.by_hand(),
             Source::Package(package)
             | Source::Browser(package, _)
-            | Source::Font(package)
+            | Source::Font(package, _)
             | Source::Python(package) => package.by_hand(),
             Source::Node(_) => "see https://nodejs.org".to_owned(),
         }
