@@ -8,11 +8,11 @@ playground_text::texts! {
         "The report would overwrite {file}. Give --html another name.",
         "报告会覆盖 {file}。请给 --html 换一个文件名。";
     no_built_in_page =
-        "A build from source does not contain the page. For --html, add --page-file raft-playground.html, which you can download from a release or build with `cargo xtask site`.",
-        "从源码构建的版本不含页面。使用 --html 时请加上 --page-file raft-playground.html；这个文件可以从发布页下载，也可以用 `cargo xtask site` 构建。";
+        "A build from source does not contain the page. For --html, run `cargo xtask site` in the source tree, and add --page-file with the path of its target/site/raft-playground.html.",
+        "从源码构建的版本不含页面。使用 --html 时，请先在源码目录里运行 `cargo xtask site`，再用 --page-file 指定生成的 target/site/raft-playground.html。";
     not_the_page =
-        "That is not the single-file page. --page-file needs raft-playground.html, from a release or from `cargo xtask site`.",
-        "这不是单文件版的页面。--page-file 需要 raft-playground.html，可以从发布页下载，也可以用 `cargo xtask site` 构建。";
+        "That is not the single-file page. --page-file needs raft-playground.html, which `cargo xtask site` builds.",
+        "这不是单文件版的页面。--page-file 需要 raft-playground.html，可以用 `cargo xtask site` 构建。";
     subtitle = ": what <code>raft-trace</code> found", "：<code>raft-trace</code> 的检查结果";
     report_written(name) = "The report is in {name}; open it in a browser.", "报告在 {name}，请用浏览器打开。";
     report_not_written(name, error) =
@@ -27,9 +27,9 @@ playground_text::texts! {
     serve_and_open(name) =
         "To see the picture, run `cargo xtask serve` in the source tree and open {name} in a browser.",
         "要看图示，请在源码目录里运行 `cargo xtask serve`，再用浏览器打开 {name}。";
-    local_page =
-        "a release's raft-playground.html, or the page of `cargo xtask serve`",
-        "发布版的 raft-playground.html 或 `cargo xtask serve` 启动的";
+    serve_and_drop =
+        "To see the picture, run `cargo xtask serve` in the source tree and drop the trace onto its page.",
+        "要看图示，请在源码目录里运行 `cargo xtask serve`，再把事件记录拖到它的页面上。";
     drop_onto(page) = "To see the picture, drop the trace onto {page}", "要看图示，请把事件记录拖到 {page} 页面上";
     too_long_for_link(name) =
         "{name} is too long for a link. Share the file instead; it opens when dropped onto the page. To get a report that opens by itself, run `raft-trace {name} --html report.html`.",

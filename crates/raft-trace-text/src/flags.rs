@@ -51,8 +51,8 @@ playground_text::texts! {
     page = "Print a link to the page at this URL", "输出指向这个页面地址的链接";
     html = "Write the finding as an HTML report that opens without a network", "把结果写成 HTML 报告，不联网也能打开";
     page_file =
-        "The raft-playground.html to use for the report [default: built into releases]",
-        "生成报告所用的 raft-playground.html [默认：发布版已内置]";
+        "The raft-playground.html to use for the report [a build from source needs it for --html]",
+        "生成报告所用的 raft-playground.html [从源码构建的版本使用 --html 时必须指定]";
 
     usage(line, begin, end) =
         "\

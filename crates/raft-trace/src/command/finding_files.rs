@@ -108,10 +108,9 @@ fn is_regular_file(file: &Path) -> bool {
 
 /// The advice to drop the trace file onto the page, for when there is no link.
 fn drag_and_drop_advice(flags: &ArgMatches) -> String {
-    let page = if page::is_known(flags) {
-        page::address(flags)
+    if page::is_known(flags) {
+        texts::drop_onto(page::address(flags))
     } else {
-        texts::local_page()
-    };
-    texts::drop_onto(page)
+        texts::serve_and_drop().to_owned()
+    }
 }

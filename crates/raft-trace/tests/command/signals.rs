@@ -118,3 +118,19 @@ fn a_link_is_printed_on_request() {
     );
     assert!(!folder.join("raft-failure.html").exists());
 }
+
+/// No HTML file can be written beside a device.
+#[test]
+fn a_finding_without_a_file_says_where_to_drop_the_trace() {
+    let arguments = format!("{RUN} --trace /dev/null -- sh server.sh missing");
+    let page = option_env!("RAFT_TRACE_PAGE_URL").unwrap_or("cargo xtask serve");
+
+    let text = expect(
+        &folder_with_server("device"),
+        &arguments,
+        exit::FINDING,
+        "drop the trace",
+    );
+
+    assert!(text.contains(page), "{text}");
+}
