@@ -12,7 +12,8 @@ pub(crate) fn run(_: &Flags) -> TaskResult {
         &[
             tools::FOR_PAGE,
             tools::FOR_CHROMIUM,
-            &[&tools::FIREFOX, &tools::LIBERATION_SANS, &tools::NOTO_SANS_CJK],
+            &[&tools::FIREFOX],
+            &[&tools::DEJAVU_SANS, &tools::LIBERATION_SANS, &tools::NOTO_SANS_CJK],
         ]
         .concat(),
     )?;

@@ -284,6 +284,19 @@ const NOTO_CJK_PACKAGE: Package = Package {
     variable: None,
 };
 
+pub(crate) const DEJAVU_SANS: Tool = Tool {
+    name: "the font DejaVu Sans",
+    purpose: "the system's font in the committed pictures",
+    source: Source::Font(
+        Package {
+            names: &["fonts-dejavu-core"],
+            programs: &[],
+            variable: None,
+        },
+        "DejaVu Sans",
+    ),
+};
+
 pub(crate) const LIBERATION_SANS: Tool = Tool {
     name: "the font Liberation Sans",
     purpose: "stands in for Helvetica and Arial in the committed pictures",
