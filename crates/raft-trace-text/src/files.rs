@@ -8,7 +8,7 @@ playground_text::texts! {
         "The report would overwrite {file}. Give --html another name.",
         "报告会覆盖 {file}。请给 --html 换一个文件名。";
     no_built_in_page =
-        "A build from source does not contain the page. For --html, run `cargo xtask site` in the source tree, and add --page-file with the path of its target/site/raft-playground.html.",
+        "A build from source does not contain the page. For --html, run `cargo xtask site` in the source tree, which builds target/site/raft-playground.html. Then add --page-file with that path.",
         "从源码构建的版本不含页面。使用 --html 时，请先在源码目录里运行 `cargo xtask site`，再用 --page-file 指定生成的 target/site/raft-playground.html。";
     not_the_page =
         "That is not the single-file page. --page-file needs raft-playground.html, which `cargo xtask site` builds.",

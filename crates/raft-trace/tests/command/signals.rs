@@ -119,14 +119,14 @@ fn a_link_is_printed_on_request() {
     assert!(!folder.join("raft-failure.html").exists());
 }
 
-/// No HTML file can be written beside a device.
+/// The HTML file beside this trace would overwrite it.
 #[test]
-fn a_finding_without_a_file_says_where_to_drop_the_trace() {
-    let arguments = format!("{RUN} --trace /dev/null -- sh server.sh missing");
+fn a_finding_without_a_picture_says_where_to_drop_the_trace() {
+    let arguments = format!("{RUN} --trace trace.html -- sh server.sh missing");
     let page = option_env!("RAFT_TRACE_PAGE_URL").unwrap_or("cargo xtask serve");
 
     let text = expect(
-        &folder_with_server("device"),
+        &folder_with_server("no-picture"),
         &arguments,
         exit::FINDING,
         "drop the trace",
