@@ -7,7 +7,7 @@ crate::texts! {
 
     in_line(line, us, message: Text) = "line {line}, at {us:ms} ms: {message}", "第 {line} 行，{us:ms} ms 时：{message}";
     passes_only_in_retry(lines: Vec<Text>) = "this fails, and passes only when the script is tried again with older defaults; to choose that run, add {lines} to the header",
-        "这里没有通过，改用旧版本的默认设置重新运行才能通过；要采用那次运行，请在文件头加上{lines}";
+        "这里没有通过，改用以前的默认设置重新运行才能通过；要采用那次运行，请在文件头加上{lines}";
     flaw(line, message: Text) = "line {line}: {message}", "第 {line} 行：{message}";
     at_time(us, message: Text) = "at {us:ms} ms: {message}", "{us:ms} ms 时：{message}";
 

@@ -73,9 +73,9 @@ crate::texts! {
         "这个文件不是 UTF-8 编码，已按推测的 {encoding} 读取。如果出现乱码，请另存为 UTF-8。";
     not_as_it_says(why: crate::Text) = "This example does not behave as described: {why}.", "这个示例的实际过程与描述不符：{why}。";
     passes_with_older_behavior(lines: Vec<crate::Text>) = "Without a version, this script is tried with older defaults, and passes only with some of them. To keep this run, add {lines} to its header.",
-        "脚本没有写明版本，因此按各个旧版本的默认设置分别运行，其中只有部分能通过。要固定这次的结果，请在文件头加上{lines}。";
-    fails_with_older_behavior(lines: Vec<crate::Text>) = "This script has no version, and fails with all older behaviors too; this run gets furthest. To keep it, add {lines} to the header.",
-        "脚本没有写明版本，按各个旧版本的行为运行也都没有通过，这是走得最远的一次。要固定这次的结果，请在文件头加上{lines}。";
+        "脚本没有写明版本，因此用以前的几套默认设置分别运行，其中只有部分能通过。要固定这次的结果，请在文件头加上{lines}。";
+    fails_with_older_behavior(lines: Vec<crate::Text>) = "This script has no version, and fails with all older defaults too; this run gets furthest. To keep it, add {lines} to the header.",
+        "脚本没有写明版本，用以前的几套默认设置运行也都没有通过，这是走得最远的一次。要固定这次的结果，请在文件头加上{lines}。";
     with_situation(failure: crate::Text, situation: crate::Text) = "{failure} ({situation})", "{failure}（{situation}）";
     with_evidence(failure: crate::Text, evidence: crate::Text) = "{failure}. {evidence}", "{failure}。{evidence}";
     tool_not_loaded = "This part of the page could not be loaded. Check your connection and try again.", "页面的这一部分加载失败，请检查网络后重试。";

@@ -1,8 +1,8 @@
 //! Plays a script that has no `version:` line the way its author saw it.
 //!
-//! Such a script names no release, but releases differ in their [`Behavior`]. If the script fails with one behavior, it
-//! is played again with the next. Each run is an attempt. The order of the attempts never changes, so a passing script
-//! always gets the same history. A script with `version: 2` has only one attempt.
+//! Such a script names no version, but earlier commits differ in their [`Behavior`]. If the script fails with one
+//! behavior, it is played again with the next. Each run is an attempt. The order of the attempts never changes, so a
+//! passing script always gets the same history. A script with `version: 2` has only one attempt.
 //!
 //! 1. The first attempt uses the behavior that the script was parsed with.
 //! 2. If it fails, the other [`BEHAVIORS`] are tried until one passes.
@@ -25,7 +25,7 @@ use crate::{Audience, FailureKind, Play, Scenario, Warning, warning};
 /// The header line that selects today's defaults and turns the retries off.
 pub(crate) const VERSION_LINE: &str = "version: 2";
 
-/// The settings whose defaults differ between the releases that had no `version`.
+/// The settings whose defaults differ between the commits that had no `version`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Behavior {
     former_leaders_answer: bool,
@@ -34,7 +34,7 @@ struct Behavior {
 
 /// The order of the attempts. This list is closed: a change that would need another row needs a new version instead.
 const BEHAVIORS: [Behavior; 5] = [
-    // The two attempts of release dc2a0e0c.
+    // The two attempts of commit dc2a0e0c.
     Behavior {
         former_leaders_answer: true,
         manual_retention: Retention::ForNextLeader,
@@ -43,17 +43,17 @@ const BEHAVIORS: [Behavior; 5] = [
         former_leaders_answer: false,
         manual_retention: Retention::ForNextLeader,
     },
-    // The page's cluster in release 129c5561.
+    // The page's cluster in commit 129c5561.
     Behavior {
         former_leaders_answer: true,
         manual_retention: Retention::ForFollowers,
     },
-    // Releases 4597d0d5 and 48a382b.
+    // Commits 4597d0d5 and 48a382b.
     Behavior {
         former_leaders_answer: false,
         manual_retention: Retention::ForFollowers,
     },
-    // Release be85307.
+    // Commit be85307.
     Behavior {
         former_leaders_answer: false,
         manual_retention: Retention::Nothing,
@@ -85,7 +85,7 @@ impl UnspecifiedSettings {
 }
 
 impl Scenario {
-    /// Plays the script as the page does: without a version, it is retried with the behavior of other releases.
+    /// Plays the script as the page does: without a version, it is retried with older defaults.
     ///
     /// # Panics
     ///
