@@ -1,8 +1,8 @@
 //! Plays a script that has no `version:` line the way its author saw it.
 //!
-//! Such a script names no version, but earlier commits differ in their [`Behavior`]. If the script fails with one
-//! behavior, it is played again with the next. Each run is an attempt. The order of the attempts never changes, so a
-//! passing script always gets the same history. A script with `version: 2` has only one attempt.
+//! Earlier commits differ in their [`Behavior`], and such a script does not say which one it expects. If it fails with
+//! one behavior, it is played again with the next. Each run is an attempt. The order of the attempts never changes, so
+//! a passing script always gets the same history. A script with `version: 2` has only one attempt.
 //!
 //! 1. The first attempt uses the behavior that the script was parsed with.
 //! 2. If it fails, the other [`BEHAVIORS`] are tried until one passes.
