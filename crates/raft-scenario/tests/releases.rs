@@ -90,7 +90,7 @@ fn scenarios_of_later_releases_keep_their_histories() {
         assert_eq!(played.scenario_count, 109, "{release}");
         assert_eq!(played.changed, CORRECTED, "{release}");
     }
-    for release in ["49de3b65", "242bdbc0", "60855210"] {
+    for release in ["49de3b65", "242bdbc0", "60855210", "1e592d1f"] {
         let played = play_release(release);
         assert_eq!(played.scenario_count, 109, "{release}");
         assert_eq!(played.changed, [""; 0], "{release}");
@@ -114,7 +114,7 @@ fn judge_solution(puzzle: &Play, solution: &Play) -> Verdict {
 fn released_solutions_solve_the_current_puzzles() {
     let mut count = 0;
     let releases = [
-        "129c5561", "f6458532", "f585d304", "b27cf527", "49de3b65", "242bdbc0", "60855210",
+        "129c5561", "f6458532", "f585d304", "b27cf527", "49de3b65", "242bdbc0", "60855210", "1e592d1f",
     ];
     for ReleasedScenario { name, text, .. } in releases.into_iter().flat_map(read_release) {
         let released = Scenario::parse(&text).unwrap();
