@@ -4,7 +4,8 @@
 
 use std::rc::Rc;
 
-use super::{ClientView, Electorate, MemberChange, Tally};
+use super::label::Conditional;
+use super::{ClientView, Electorate, MemberChange, NO_OP_LABEL, Tally};
 
 /// The maximum number of entries that the ring shows from each log.
 pub const TAIL_ENTRIES: u64 = 8;
@@ -71,6 +72,13 @@ impl LogTail {
         }
     }
 
+    /// The index of the last entry if that is a write, not counting the no-ops after it.
+    pub fn latest_write(&self) -> Option<u64> {
+        let mut newest_first = (1..=self.last_index).rev().zip(self.entries.iter().rev());
+        let (index, entry) = newest_first.find(|(_, entry)| !entry.is_no_op())?;
+        entry.is_write().then_some(index)
+    }
+
     pub fn get(&self, index: u64) -> Option<&EntryView> {
         let from_end = usize::try_from(self.last_index.checked_sub(index)?).ok()?;
         self.entries.iter().nth_back(from_end)
@@ -91,6 +99,18 @@ pub struct EntryView {
     pub differs: bool,
     /// Whether the entry repeats a request from earlier in its log.
     pub is_copy: bool,
+    pub conditional: Option<Conditional>,
+}
+
+impl EntryView {
+    pub fn is_no_op(&self) -> bool {
+        &*self.label == NO_OP_LABEL
+    }
+
+    /// Whether the label is that of a client's write.
+    pub fn is_write(&self) -> bool {
+        self.change.is_none() && !self.is_no_op() && !self.label.is_empty()
+    }
 }
 
 /// What a server knows about an entry in its log.

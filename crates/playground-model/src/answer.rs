@@ -32,6 +32,14 @@ impl AnswerView {
         }
     }
 
+    /// The label of the write that this answers.
+    pub fn write(&self) -> Option<&str> {
+        match self {
+            AnswerView::Written(label) | AnswerView::NotWritten(label) => Some(label),
+            AnswerView::Value { .. } => None,
+        }
+    }
+
     pub fn text(&self) -> Text {
         match self {
             AnswerView::Written(label) => story::written(label),

@@ -17,14 +17,13 @@ pub struct Cast {
     pub loses_majority: bool,
     /// Whether some state machine has a value at some stop.
     pub has_values: bool,
-    /// The indexes that hold a no-op at one time or on one server, and something else at another. A ring that hides
-    /// no-ops keeps these columns, so that no entry seems to vanish or to conflict with nothing.
-    pub mixed_indexes: Vec<u64>,
+    /// The labels of the script's first writes.
+    pub writes: Vec<String>,
     /// The label of the write that the example is about, which keeps its column in the trays.
     pub subject: Option<String>,
     /// The indexes that a caption, a line or a note names.
     pub named_indexes: Vec<u64>,
-    /// Whether indexes would help to tell entries apart, because a caption highlights one or no-ops are hidden.
+    /// Whether indexes would help to tell entries apart, because a caption highlights one.
     pub wants_indexes: bool,
     /// Whether some stop has too many messages in flight to label them all.
     pub is_busy: bool,

@@ -49,6 +49,7 @@ pub enum Flaw {
 pub struct PendingCall {
     /// A write, as in `x=3`, or the key of a read.
     pub label: Rc<str>,
+    pub is_write: bool,
     /// The server that the request was last sent to.
     pub asked: u64,
     /// How many times the request has been sent.

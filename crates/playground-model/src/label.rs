@@ -1,11 +1,15 @@
 //! Short labels for log entries and client requests, and their names in sentences.
 
+mod cuts;
+mod fitting;
+
 use std::rc::Rc;
 
-use playground_text::{Arg, Text, messages, picture, story, trace};
+use playground_text::{Arg, Text, messages, picture, sequence, story, trace};
 use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload, ReadMode};
-use raft_sim::{Command, Operation, kv};
-use unicode_segmentation::UnicodeSegmentation;
+use raft_sim::{Command, FailedWrites, Operation, kv};
+
+pub use fitting::{Labels, value};
 
 pub const NO_OP_LABEL: &str = "—";
 
@@ -44,13 +48,52 @@ fn id_set_label(members: &[NodeId]) -> String {
     format!("{{{}}}", runs.collect::<Vec<_>>().join(","))
 }
 
-/// `x=3`, or `x=2→3` for a compare-and-set.
+/// `x=3`, or `x=2→3` for a compare-and-set. If the key must not exist yet, that takes words; see [`Conditional`].
 pub fn write(write: &kv::Write) -> Rc<str> {
     match write {
-        kv::Write::Put { key, value } => format!("{key}={value}").into(),
-        kv::Write::CompareAndSet { key, expected, value } => {
-            let expected = expected.as_deref().unwrap_or("∅");
-            format!("{key}={expected}→{value}").into()
+        kv::Write::CompareAndSet {
+            key,
+            expected: Some(expected),
+            value,
+        } => format!("{key}={expected}→{value}").into(),
+        _ => format!("{}={}", write.key(), write.value()).into(),
+    }
+}
+
+/// What there is to say about a conditional write, besides its label.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Conditional {
+    /// The write takes effect only if its key does not exist.
+    IfUnset,
+    /// The write has been applied, and its condition was false.
+    Failed,
+}
+
+impl Conditional {
+    pub fn of_entry(index: Index, entry: &Entry<kv::Command>, failed: &FailedWrites) -> Option<Conditional> {
+        match &entry.payload {
+            Payload::Command(_) if failed.contains(index, entry.term) => Some(Conditional::Failed),
+            Payload::Command(command) => Conditional::of_write(&command.write),
+            Payload::NoOp | Payload::Configuration(_) => None,
+        }
+    }
+
+    pub fn of_write(write: &kv::Write) -> Option<Conditional> {
+        matches!(write, kv::Write::CompareAndSet { expected: None, .. }).then_some(Conditional::IfUnset)
+    }
+
+    pub fn text(self) -> Text {
+        match self {
+            Conditional::IfUnset => picture::if_unset(),
+            Conditional::Failed => picture::no_effect(),
+        }
+    }
+
+    /// Adds the remark, if there is one, to a text about the write.
+    pub fn added_to(conditional: Option<Conditional>, text: Text) -> Text {
+        match conditional {
+            Some(conditional) => sequence::in_parentheses(text, conditional.text()),
+            None => text,
         }
     }
 }
@@ -66,11 +109,8 @@ pub fn operation(operation: &Operation) -> Rc<str> {
 /// Cuts a label short for a sentence. The lines about a request and its answer have it in full.
 pub fn brief(label: &str) -> Rc<str> {
     /// Counting bytes allows fewer Chinese characters, which are wider.
-    const BYTES_MAX: usize = 24;
-    match label.grapheme_indices(true).find(|&(offset, _)| offset >= BYTES_MAX) {
-        Some((end, _)) => format!("{}…", &label[..end]).into(),
-        None => label.into(),
-    }
+    const BYTES_MAX: usize = 40;
+    Labels::default().fit(label, |text| text.len() <= BYTES_MAX).into()
 }
 
 /// A read's label on the ring, which says how it is read.
@@ -177,13 +217,16 @@ mod tests {
             value: "3".into(),
         };
         assert_eq!(&*write(&set(Some("2"))), "x=2→3");
-        assert_eq!(&*write(&set(None)), "x=∅→3");
+        assert_eq!(&*write(&set(None)), "x=3");
     }
 
     #[test]
     fn only_a_long_label_is_cut_short() {
-        assert_eq!(&*brief("name=Alice"), "name=Alice");
-        assert_eq!(&*brief("x=一二三四五六七八九十"), "x=一二三四五六七八…");
+        assert_eq!(
+            &*brief("/registry/leases/kube-system/kube-scheduler=node-2"),
+            "…/kube-system/kube-scheduler=node-2"
+        );
+        assert_eq!(&*brief("x=一二三四五六七八九十"), "x=一二三四五六七八九十");
     }
 
     #[test]

@@ -3,10 +3,11 @@
 
 use std::rc::Rc;
 
-use playground_text::{Arg, logs};
+use playground_text::{Arg, logs, story};
 use raft_core::{Index, Log};
-use raft_sim::kv;
+use raft_sim::{FailedWrites, kv};
 
+use super::label::Conditional;
 use super::members::{KnownMembers, MemberChange};
 use super::{SnapshotView, label};
 
@@ -184,6 +185,7 @@ pub struct SimulatedLog {
     /// Whether the server also applies retried writes instead of skipping them.
     pub applies_copies: bool,
     pub members: KnownMembers,
+    pub failed_writes: FailedWrites,
 }
 
 impl SimulatedLog {
@@ -202,16 +204,21 @@ impl SimulatedLog {
             committed: index <= self.commit_index,
             durable: index <= self.durable_index,
             is_copy: label::original(index, |index| self.log.get(index)).is_some(),
+            conditional: Conditional::of_entry(index, entry, &self.failed_writes),
         })
     }
 
     fn name(&self, index: u64) -> Option<Arg> {
         let index = Index(index);
-        let name = label::entry_name(self.log.get(index)?);
+        let entry = self.log.get(index)?;
+        let name = label::entry_name(entry);
         Some(match label::original(index, |index| self.log.get(index)) {
             Some(_) if self.applies_copies => logs::copy_that_is_applied(name).into(),
             Some(_) => logs::copy_without_effect(name).into(),
-            None => name,
+            None => match Conditional::of_entry(index, entry, &self.failed_writes) {
+                None => name,
+                conditional => Conditional::added_to(conditional, story::entry(name)).into(),
+            },
         })
     }
 }
@@ -229,4 +236,13 @@ pub struct LogEntry {
     pub durable: bool,
     /// Whether the client retried, so that the same write occurs earlier in the log. Only the first copy takes effect.
     pub is_copy: bool,
+    pub conditional: Option<Conditional>,
+}
+
+impl LogEntry {
+    /// The label, if it is that of a client's write.
+    pub fn write_label(self) -> Option<Rc<str>> {
+        let is_write = self.change.is_none() && !matches!(&*self.label, "" | label::NO_OP_LABEL);
+        is_write.then_some(self.label)
+    }
 }

@@ -4,6 +4,7 @@
 //! not changed is shared with the previous scene, so that scenes are cheap to clone and to compare.
 
 mod equality;
+mod writes;
 
 use std::rc::Rc;
 
@@ -202,8 +203,7 @@ impl Scene {
             .unwrap_or_default()
     }
 
-    /// The layers to use if nobody asks for others. A script keeps the labels of its no-ops, unless it has given them
-    /// up.
+    /// The layers to use if nobody asks for others. A script's own layers say whether its no-ops have labels.
     pub fn default_layers(&self) -> Layers {
         let is_quiet = match &self.example {
             Some(open) => open

@@ -7,7 +7,8 @@ use std::rc::Rc;
 use playground_text::{Text, logs as words, sequence, trace};
 use serde::{Deserialize, Serialize};
 
-use super::{Layer, Layers, LinkView, LogRow, Membership, NO_OP_LABEL, Scene};
+use super::label::Labels;
+use super::{Layer, Layers, LinkView, LogEntry, LogRow, Membership, NO_OP_LABEL, Scene};
 
 pub use omissions::Omissions;
 
@@ -59,6 +60,14 @@ impl Scene {
 /// How many of these ascending indexes some server knows to be committed.
 pub fn committed_columns(logs: &[LogRow], indexes: &[u64]) -> usize {
     indexes.partition_point(|&index| logs.iter().any(|log| index <= log.commit_index))
+}
+
+/// The writes that any server has at these indexes.
+pub fn write_labels(logs: &[LogRow], indexes: &[u64]) -> Labels {
+    let entries = logs
+        .iter()
+        .flat_map(|log| indexes.iter().filter_map(|&index| log.entry(index)));
+    entries.filter_map(LogEntry::write_label).collect()
 }
 
 /// A named mark below an index of one row. The index can be past the end of that row's log.

@@ -11,8 +11,8 @@ use crate::example::OpenExample;
 use crate::sequence_options::PictureKind;
 use crate::table::Omissions;
 use crate::{
-    Cargo, Comparison, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, NO_OP_LABEL, Role,
-    Scene, Selection, ServerView,
+    Cargo, Comparison, DiskState, EffectKind, EntryView, Layer, Layers, MessageKind, MessageView, Role, Scene,
+    Selection, ServerView,
 };
 
 impl Layers {
@@ -159,25 +159,8 @@ impl Scene {
             let mut reaching = self.activity.tails.iter().filter(|tail| tail.last_index >= index);
             reaching.all(|tail| tail.get(index).is_some_and(is_kind))
         };
-        let is_mixed = || self.cast().is_some_and(|cast| cast.mixed_indexes.contains(&index));
         let Omissions { no_ops, retries, .. } = self.ring_omissions();
-        (no_ops && !is_mixed() && all_are(EntryView::is_no_op)) || (retries && all_are(|entry| entry.is_copy))
-    }
-}
-
-impl EntryView {
-    pub fn is_no_op(&self) -> bool {
-        &*self.label == NO_OP_LABEL
-    }
-
-    /// A hidden no-op that cannot be left out shows only its term. Any other entry is unchanged.
-    #[must_use]
-    pub fn without_no_op_label(&self) -> EntryView {
-        let mut entry = self.clone();
-        if entry.is_no_op() {
-            entry.label = "".into();
-        }
-        entry
+        (no_ops && all_are(EntryView::is_no_op)) || (retries && all_are(|entry| entry.is_copy))
     }
 }
 
@@ -186,18 +169,15 @@ fn visible_message(message: &MessageView, scene: &Scene) -> MessageView {
     // Only a log knows whether its entry is a retry.
     let is_hidden = |index, entry: &EntryView| {
         let mut logged = scene.activity.tails.iter().filter_map(|tail| tail.get(index));
-        scene.hides_index(index) && (entry.is_no_op() || logged.any(|logged| logged.is_copy))
+        (entry.is_no_op() && scene.hides_no_ops()) || (scene.hides_index(index) && logged.any(|logged| logged.is_copy))
     };
     let mut message = message.clone();
-    match &mut message.cargo {
+    match &message.cargo {
         Cargo::Entry(index, entry) if is_hidden(*index, entry) => {
             message.kind = MessageKind::Heartbeat;
             message.cargo = Cargo::Nothing;
         }
         Cargo::Confirms(index, entry) if is_hidden(*index, entry) => message.cargo = Cargo::NoNews,
-        Cargo::Entry(_, entry) | Cargo::Confirms(_, entry) if scene.hides_no_ops() => {
-            *entry = entry.without_no_op_label();
-        }
         _ => {}
     }
     message

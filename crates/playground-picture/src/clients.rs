@@ -4,15 +4,17 @@
 //! the request that it is waiting on.
 //!
 //! The boxes are small, so each text comes in several *wordings*, longest first. The first that fits is drawn.
+//! The word that tells a request's outcome is never left out. If the value leaves no room for it, it joins the name.
 
 use playground_model::{AnswerView, ClientView, Flaw, Scene, Target};
-use playground_text::picture as words;
+use playground_text::{Locale, Text, picture as words, story};
 
 use super::glyph::Glyph;
 use super::shape::{Dash, Pen};
 use super::subject::Subject;
+use super::writes::is_short;
 use super::{Mark, Picture};
-use crate::layout::{Point, Rect};
+use crate::layout::{Font, Point, Rect};
 use crate::palette::{BAD, EDGE, GOOD, INK, MUTED, PANEL, Shade};
 
 /// The space beside a box's text, on both sides together.
@@ -25,38 +27,37 @@ const CORNER_RADIUS: f64 = 9.0;
 const TWO_LINES_EMS: f64 = 2.5;
 const HALF_LINE_EMS: f64 = 0.62;
 
-/// One way to word an answer.
-#[derive(Clone, Copy)]
-struct AnswerForm {
-    /// Whether to use the longer phrase, where there are two.
-    is_long: bool,
-    /// Keys and values are abridged to this width.
-    value_width_max: f64,
+/// A box grows for long writes in steps of this many font sizes, up to a limit.
+const WIDTH_STEP_EMS: f64 = 2.0;
+const WIDTH_MAX_EMS: f64 = 16.0;
+
+/// What a client has been told, or is waiting for.
+struct Status {
+    /// With the whole request.
+    wordings: Vec<Text>,
+    /// If none of those fits: the request's label, and the phrase that tells its outcome.
+    label: String,
+    phrase: fn(&str) -> Text,
+    color: Shade,
 }
 
-/// From longest to shortest. The phrase is shortened before keys and values become unrecognizable.
-const ANSWER_FORMS: [AnswerForm; 5] = [
-    AnswerForm {
-        is_long: true,
-        value_width_max: f64::INFINITY,
-    },
-    AnswerForm {
-        is_long: true,
-        value_width_max: 60.0,
-    },
-    AnswerForm {
-        is_long: false,
-        value_width_max: 60.0,
-    },
-    AnswerForm {
-        is_long: false,
-        value_width_max: 40.0,
-    },
-    AnswerForm {
-        is_long: false,
-        value_width_max: 28.0,
-    },
-];
+/// The width that the status lines need for long writes, in multiples of the font size.
+pub(super) fn status_ems(scene: &Scene, locale: Locale) -> f64 {
+    let scripted = scene.cast().into_iter().flat_map(|cast| &cast.writes);
+    let own = scene.activity.clients.iter().filter(|client| client.is_own);
+    let current = own.flat_map(|client| {
+        let call = client.call.as_ref().map(|call| &*call.label);
+        call.into_iter()
+            .chain(client.answer.as_ref().and_then(AnswerView::write))
+    });
+    let long = scripted
+        .map(String::as_str)
+        .chain(current)
+        .filter(|label| !is_short(label));
+    let ems = long.map(|label| Font::regular(1.0).width(&words::waiting_for(label).text(locale)) + 1.0);
+    let steps = (ems.fold(0.0, f64::max) / WIDTH_STEP_EMS).ceil();
+    WIDTH_MAX_EMS.min(steps * WIDTH_STEP_EMS)
+}
 
 impl Picture {
     pub(super) fn draw_clients(&self, scene: &Scene, subject: &Subject, marks: &mut Vec<Mark>) {
@@ -80,22 +81,14 @@ impl Picture {
                         .filter(|&server| !scene.is_narrated() || scene.named_servers().contains(&server)),
                     ..client.clone()
                 };
-                let missed_write = scene.situation.write_missed_by(client.id);
-                self.draw_client(&client, missed_write, subject.client_recedes(&client), place, marks);
+                self.draw_client(scene, &client, subject.client_recedes(&client), place, marks);
             }
         }
     }
 
     /// Draws a box with the client's name and, if there is room, its status. The box of one of the user's own clients
     /// is dashed while it waits for an answer. Otherwise its outline is a tray's. A client that `recedes` turns gray.
-    fn draw_client(
-        &self,
-        client: &ClientView,
-        missed_write: Option<&str>,
-        recedes: bool,
-        place: Rect,
-        marks: &mut Vec<Mark>,
-    ) {
+    fn draw_client(&self, scene: &Scene, client: &ClientView, recedes: bool, place: Rect, marks: &mut Vec<Mark>) {
         let shade = |color| if recedes { MUTED } else { color };
         let is_waiting = client.call.is_some() && client.is_own;
         let pen = if is_waiting {
@@ -107,13 +100,20 @@ impl Picture {
 
         let font = self.ring.metrics().note;
         let width_max = place.width - PADDING;
-        let name = self.client_name(client, missed_write, width_max + NAME_OVERHANG, shade(INK));
+        let missed_write = scene.situation.write_missed_by(client.id);
+        let mut name = self.client_name(client, missed_write, width_max + NAME_OVERHANG, shade(INK));
         let has_two_lines = place.height > TWO_LINES_EMS * font.size();
-        if has_two_lines && let Some((wordings, color)) = self.status_wordings(client, width_max) {
-            let status = Glyph::plain_text(font.fitting(wordings, width_max), font, shade(color));
+        if has_two_lines && let Some(status) = self.status(client) {
+            let (outcome, line) = self.fit_status(scene, &status, width_max);
+            if let Some(outcome) = outcome {
+                name = self.name_with_outcome(client, &outcome, width_max + NAME_OVERHANG, shade(status.color));
+            }
             let half_line = Point::new(0.0, font.size() * HALF_LINE_EMS);
             marks.push(Mark::stamp(name, place.center() - half_line));
-            marks.push(Mark::stamp(status, place.center() + half_line));
+            marks.push(Mark::stamp(
+                Glyph::plain_text(line, font, shade(status.color)),
+                place.center() + half_line,
+            ));
         } else {
             let answer = self.answer_in_one_line(client, width_max);
             let answer = answer.map(|(text, color)| Glyph::plain_text(text, font, shade(color)));
@@ -121,13 +121,44 @@ impl Picture {
         }
     }
 
+    /// A status line, and the words for the outcome if the line has no room for them.
+    fn fit_status(&self, scene: &Scene, status: &Status, width_max: f64) -> (Option<String>, String) {
+        let fits = |text: &str| self.ring.metrics().note.width(text) <= width_max;
+        let phrase = |label: &str| self.localize(&(status.phrase)(label));
+        let mut wordings = status.wordings.iter().map(|text| self.localize(text));
+        if let Some(line) = wordings.find(|line| fits(line)) {
+            return (None, line);
+        }
+        let labels = self.tray_labels(scene).labels;
+        match labels.fit_with_whole_value(&status.label, |label| fits(&phrase(label))) {
+            Some(label) => (None, phrase(&label)),
+            None => {
+                let outcome = phrase("").trim_matches([' ', ':', '：', '，']).to_owned();
+                (Some(outcome), labels.fit(&status.label, fits))
+            }
+        }
+    }
+
+    /// A first line such as "C1 written".
+    fn name_with_outcome(&self, client: &ClientView, outcome: &str, width_max: f64, color: Shade) -> Glyph {
+        let font = self.ring.metrics().note;
+        let name = font.abridged(
+            &format!("C{}", client.id),
+            width_max - font.width(&format!(": {outcome}")),
+        );
+        Glyph::plain_text(format!("{name}: {outcome}"), font, color)
+    }
+
     /// The name and the answer, for a box that has only one line. `None` while the client waits, or if they don't fit.
     fn answer_in_one_line(&self, client: &ClientView, width_max: f64) -> Option<(String, Shade)> {
         let answer = client.shown_answer().filter(|_| client.call.is_none())?;
-        let wordings = self.answer_wordings(client, answer, width_max).into_iter();
-        let mut lines = wordings.map(|wording| format!("C{} {wording}", client.id));
+        let status = self.answer_status(client, answer);
+        let wordings = status.wordings.iter().map(|text| self.localize(text));
+        // Green says that a write has succeeded.
+        let bare = (status.color == GOOD).then_some(status.label);
+        let mut lines = wordings.chain(bare).map(|wording| format!("C{} {wording}", client.id));
         let line = lines.find(|line| self.ring.metrics().note.width(line) <= width_max)?;
-        Some((line, answer_color(client, answer)))
+        Some((line, status.color))
     }
 
     /// A box's first line. If nothing longer fits, it is just `C1`.
@@ -157,45 +188,57 @@ impl Picture {
         Glyph::plain_text(font.fitting(names, width_max), font, color)
     }
 
-    /// The wordings and the color of a client's status line, which shows a refusal, or else the last answer, or else
-    /// the pending call. Returns `None` if the client has none of these.
-    fn status_wordings(&self, client: &ClientView, width_max: f64) -> Option<(Vec<String>, Shade)> {
+    /// A client's refusal, or else its last answer, or else its pending call. `None` if it has none of these.
+    fn status(&self, client: &ClientView) -> Option<Status> {
         if let Some(server) = client.refused_by {
-            return Some((vec![self.localize(&words::refused_by(server))], BAD));
+            return Some(Status {
+                wordings: vec![words::refused_by(server)],
+                label: self.localize(&story::server(server)),
+                phrase: words::refused_by_name,
+                color: BAD,
+            });
         }
         if let Some(answer) = client.shown_answer() {
-            return Some((
-                self.answer_wordings(client, answer, width_max),
-                answer_color(client, answer),
-            ));
+            return Some(self.answer_status(client, answer));
         }
-
         let call = client.call.as_ref()?;
-        let wordings = [words::waiting_for(&call.label), words::waiting()];
-        Some((wordings.map(|text| self.localize(&text)).into(), MUTED))
+        Some(Status {
+            wordings: vec![words::waiting_for(&call.label)],
+            label: call.label.to_string(),
+            phrase: words::waiting_for_in_short,
+            color: MUTED,
+        })
     }
 
-    /// Words an answer, and adds what is wrong with it, if anything. That word is the last to go.
-    fn answer_wordings(&self, client: &ClientView, answer: &AnswerView, width_max: f64) -> Vec<String> {
-        let wordings = ANSWER_FORMS.map(|form| self.answer_words(answer, form.is_long, form.value_width_max));
-        let Some(flaw) = client.flaw else {
-            return wordings.into();
+    /// Words an answer, and adds what is wrong with it, if anything. That word is then the last to go.
+    fn answer_status(&self, client: &ClientView, answer: &AnswerView) -> Status {
+        let color = answer_color(client, answer);
+        let status = |whole: Text, label: &str, phrase: fn(&str) -> Text| Status {
+            wordings: vec![whole, phrase(label)],
+            label: label.to_owned(),
+            phrase,
+            color,
         };
-        let with_flaw = |text: &str| {
-            self.localize(&match flaw {
-                Flaw::Stale => words::stale(text),
-                Flaw::Wrong => words::wrong(text),
-                Flaw::Lost => words::lost(text),
-            })
+        let plain = match answer {
+            AnswerView::Written(write) => status(words::written(write), write, words::written),
+            AnswerView::NotWritten(write) => status(words::not_written(write), write, words::not_written),
+            AnswerView::Value {
+                key,
+                value: Some(value),
+            } => status(words::value(key, value), &format!("{key}={value}"), words::got),
+            AnswerView::Value { key, value: None } => status(words::no_value(key), key, words::no_value_in_short),
         };
-        let [.., shortest] = &wordings;
+        let with_flaw: fn(&str) -> Text = match client.flaw {
+            None => return plain,
+            Some(Flaw::Stale) => words::stale,
+            Some(Flaw::Wrong) => words::wrong,
+            Some(Flaw::Lost) => words::lost,
+        };
         let gist = match answer {
-            AnswerView::Value { value: Some(value), .. } => value,
-            _ => shortest.as_str(),
+            AnswerView::Written(_) | AnswerView::Value { value: Some(_), .. } => plain.label,
+            _ => self.localize(&(plain.phrase)(&plain.label)),
         };
-        let font = self.ring.metrics().note;
-        let gist = font.shortened(gist, width_max - font.width(&with_flaw("")));
-        wordings.iter().chain([&gist]).map(|text| with_flaw(text)).collect()
+        status(with_flaw(&self.localize(&plain.wordings[0])), &gist, with_flaw)
     }
 }
 

@@ -4,10 +4,13 @@
 //! longest log backward, until a tray is full. A *slot* is one column of one tray, and a [`Chip`] is the box in which
 //! an entry is drawn.
 
-use playground_model::{EntryView, LogTail, Scene, TAIL_ENTRIES, Target};
+use std::rc::Rc;
+
+use playground_model::{EntryView, Layer, LogTail, Scene, TAIL_ENTRIES, Target};
 use playground_text::logs;
 
-use super::entry::Chip;
+use super::entry::{Chip, PADDING, chip_size_min};
+use super::writes::TrayLabels;
 use super::{Picture, has_heavy_workload};
 use crate::layout::{Detail, Rect, tenths};
 
@@ -21,8 +24,6 @@ const SNAPSHOT_PADDING: f64 = 6.0;
 pub(super) const DOTS_WIDTH: f64 = 7.0;
 /// The width and height of an entry without words.
 const BLOCK_SIZE: [f64; 2] = [10.0, 21.0];
-/// A write takes at most this share of a tray, so that two always fit.
-const COLUMN_SHARE_MAX: f64 = 0.45;
 
 /// The indexes that the trays show.
 #[derive(Clone, Debug, Default)]
@@ -33,10 +34,11 @@ pub(super) struct Columns {
     pub(super) gap: Option<u64>,
     /// `None` for an index that is left out, or has only hidden no-ops.
     spans: Vec<Option<ColumnSpan>>,
-    hides_no_ops: bool,
+    pub(super) writes: Rc<TrayLabels>,
+    pub(super) hides_no_ops: bool,
     /// Whether entries are narrow blocks without words. Under a heavy workload, a small tray would otherwise hold only
     /// entries that no follower has yet.
-    are_blocks: bool,
+    pub(super) are_blocks: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -47,6 +49,27 @@ struct ColumnSpan {
 }
 
 impl Columns {
+    /// Columns in this style with these `widths`, which run from the index `last` backward.
+    fn with_widths(&self, last: u64, widths: Vec<Option<f64>>, gap: Option<u64>) -> Columns {
+        let first = last + 1 - widths.len() as u64;
+
+        let mut next_left = GAP + BORDER + dots_width_before(first);
+        let mut spans = Vec::with_capacity(widths.len());
+        for (index, width) in (first..).zip(widths.into_iter().rev()) {
+            if gap == Some(index) {
+                next_left += DOTS_WIDTH;
+            }
+            spans.push(width.map(|width| ColumnSpan { left: next_left, width }));
+            next_left += width.map_or(0.0, |width| width + GAP);
+        }
+        Columns {
+            first,
+            gap,
+            spans,
+            ..self.clone()
+        }
+    }
+
     pub(super) fn count(&self) -> usize {
         self.spans.iter().flatten().count()
     }
@@ -104,23 +127,13 @@ impl Picture {
             widths = self.fitting_column_widths(scene, last, &style, 0.0);
         }
         let gap = self.pin_subject(scene, last, &style, &mut widths);
-        let first = last + 1 - widths.len() as u64;
+        style.with_widths(last, widths, gap)
+    }
 
-        let mut next_left = GAP + BORDER + dots_width_before(first);
-        let mut spans = Vec::with_capacity(widths.len());
-        for (index, width) in (first..).zip(widths.into_iter().rev()) {
-            if gap == Some(index) {
-                next_left += DOTS_WIDTH;
-            }
-            spans.push(width.map(|width| ColumnSpan { left: next_left, width }));
-            next_left += width.map_or(0.0, |width| width + GAP);
-        }
-        Columns {
-            first,
-            gap,
-            spans,
-            ..style
-        }
+    /// The columns of one tray that ends at the index `last`, in the style of the `shared` ones.
+    pub(super) fn columns_until(&self, scene: &Scene, last: u64, shared: &Columns) -> Columns {
+        let widths = self.fitting_column_widths(scene, last, shared, 0.0);
+        shared.with_widths(last, widths, None)
     }
 
     /// The columns of one tray that begins at the index `first`, in the style of the `shared` ones.
@@ -143,7 +156,7 @@ impl Picture {
             first,
             gap: None,
             spans,
-            ..*shared
+            ..shared.clone()
         }
     }
 
@@ -174,6 +187,7 @@ impl Picture {
     /// Decides how entries look, which their widths depend on. The result has no columns yet.
     fn column_style(&self, scene: &Scene) -> Columns {
         Columns {
+            writes: Rc::new(self.tray_labels(scene)),
             hides_no_ops: scene.hides_no_ops(),
             are_blocks: self.ring.detail < Detail::Full && has_heavy_workload(scene),
             ..Columns::default()
@@ -217,44 +231,52 @@ impl Picture {
     /// The width of the widest entry at an index, or a third of the tray if no server has one.
     fn width_at_index(&self, scene: &Scene, index: u64, style: &Columns) -> f64 {
         // Most servers have the same entry, so skip the duplicates before measuring.
-        let mut distinct: Vec<&EntryView> = entries_at(scene, index).collect();
+        let is_drawn = |entry: &&EntryView| !(style.hides_no_ops && entry.is_no_op());
+        let mut distinct: Vec<&EntryView> = entries_at(scene, index).filter(is_drawn).collect();
         distinct.dedup_by_key(|entry| (entry.term, &entry.label));
         let widths = distinct.into_iter().map(|entry| self.column_width(entry, style));
         widths.reduce(f64::max).unwrap_or(self.tray_room() / 3.0).ceil()
     }
 
     /// The width that a tray has for its columns.
-    fn tray_room(&self) -> f64 {
+    pub(super) fn tray_room(&self) -> f64 {
         self.ring.card_width - 2.0 * GAP - 2.0 * BORDER
     }
 
     /// The width of a column that holds only this entry.
     pub(super) fn column_width(&self, entry: &EntryView, columns: &Columns) -> f64 {
-        // A configuration entry has a long label and may fill the tray.
-        let share = if entry.change.is_some() { 1.0 } else { COLUMN_SHARE_MAX };
-        self.column_chip(entry, self.ring.detail, columns, share * self.tray_room())
-            .width()
+        let width_max = if entry.is_write() {
+            self.write_width_max(entry, &columns.writes)
+        } else {
+            self.tray_room()
+        };
+        self.column_chip(entry, self.ring.detail, columns, width_max).width()
     }
 
     /// An entry in the style of the columns.
     fn column_chip(&self, entry: &EntryView, detail: Detail, columns: &Columns, width_max: f64) -> Chip {
         let shows_term = true;
-        let entry = if columns.hides_no_ops {
-            &entry.without_no_op_label()
-        } else {
-            entry
-        };
-        if columns.are_blocks && detail > Detail::Mini {
+        let labels = &columns.writes.labels;
+        let chip = if columns.are_blocks && detail > Detail::Mini {
             // The smallest chip has no words to lay out.
             Chip {
                 size: BLOCK_SIZE.map(tenths),
-                ..self.chip(entry, Detail::Mini, shows_term, width_max)
+                ..self.chip(entry, labels, Detail::Mini, shows_term, width_max)
             }
         } else if detail == Detail::Mini && self.ring.has_entry_labels() && !columns.are_blocks {
-            self.one_line_chip(entry, width_max)
+            self.one_line_chip(entry, labels, width_max)
         } else {
-            self.chip(entry, detail, shows_term, width_max)
+            self.chip(entry, labels, detail, shows_term, width_max)
+        };
+        // Long writes need the room that a quiet no-op would keep for its word.
+        if entry.is_no_op() && columns.writes.are_long && self.layers.has(Layer::QuietNoOps) && !chip.lines.is_empty() {
+            let (width_min, _) = chip_size_min(detail.max(Detail::Small), 1);
+            let chip = self.quieted(chip, entry);
+            let widths = chip.lines.iter().map(|(text, font)| font.width(text) + PADDING);
+            let width = widths.fold(width_min, f64::max);
+            return chip.widened(width);
         }
+        chip
     }
 
     pub(super) fn slot_chip(&self, slot: Rect, entry: &EntryView, columns: &Columns) -> Chip {

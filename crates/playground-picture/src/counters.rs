@@ -12,6 +12,7 @@
 //!
 //! A healthy leader's no-op has no tally unless a line is about it, because a newcomer takes its commit for a write.
 
+use playground_model::label::Conditional;
 use playground_model::situation::{Fate, Write};
 use playground_model::{
     Copies, EffectKind, EntryView, Layer, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState,
@@ -141,27 +142,39 @@ impl Picture {
     /// since have been retried and committed elsewhere.
     fn stranded_note(&self, scene: &Scene, server: &ServerView) -> Note {
         let is_stuck = |write: &&Write| matches!(write.fate, Fate::Stuck { leader, .. } if leader == server.id);
-        let long = match scene.situation.writes.iter().rfind(is_stuck) {
-            Some(write) => words::stranded(&self.write_name(&write.label)),
-            None => words::stranded_idle(),
+        let mut wordings = match scene.situation.writes.iter().rfind(is_stuck) {
+            Some(write) => {
+                let names = [self.write_name(scene, &write.label)].into_iter();
+                let names = names.chain(self.shortest_write_name(scene, &write.label));
+                names.map(|name| words::stranded(&name)).collect()
+            }
+            None => vec![words::stranded_idle()],
         };
-        Note::new(BAD, [long, words::stranded_in_short()])
+        wordings.push(words::stranded_in_short());
+        Note::new(BAD, wordings)
     }
 
     /// Says that an entry is committed, or why it is not yet.
     fn copies_note(&self, scene: &Scene, server: &ServerView, copies: &Copies) -> Note {
-        let entry = self.entry_name(copies.entry.as_ref(), copies.index);
+        let names = self.entry_names(scene, copies.entry.as_ref(), copies.index);
+        let entry = &names[0];
+        let has_failed = |entry: &EntryView| entry.conditional == Some(Conditional::Failed);
         match copies.outlook {
             Outlook::Committed | Outlook::Waiting if copies.is_stranded => self.stranded_note(scene, server),
+            Outlook::Committed if copies.entry.as_ref().is_some_and(has_failed) => {
+                let named = names.iter().map(|name| words::had_no_effect(name));
+                Note::new(INK, Vec::from_iter(named.chain([words::no_effect()])))
+            }
             Outlook::Committed => {
-                let mut wordings = vec![words::committed(&entry), words::key_committed()];
+                let named = names.iter().map(|name| words::committed(name));
+                let mut wordings = Vec::from_iter(named.chain([words::key_committed()]));
                 if let [group] = &copies.tally.groups[..] {
-                    wordings.insert(0, words::committed_with(&entry, group.count()));
+                    wordings.insert(0, words::committed_with(entry, group.count()));
                 }
                 Note::new(success_color(scene, server), wordings)
             }
-            Outlook::OldTerm => Note::new(INK, [words::old_term(&entry), words::old_term_in_short()]),
-            Outlook::Waiting => self.replication_note(&entry, copies, scene.tells_of_saving(server, self.layers)),
+            Outlook::OldTerm => Note::new(INK, [words::old_term(entry), words::old_term_in_short()]),
+            Outlook::Waiting => self.replication_note(entry, copies, scene.tells_of_saving(server, self.layers)),
         }
     }
 

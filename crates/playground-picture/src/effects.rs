@@ -126,8 +126,19 @@ impl Picture {
         };
         // `old` holds only the last few of the overwritten entries.
         let indexed = (first + count - old.len() as u64..).zip(old);
-        let mut old = indexed.skip_while(|(index, _)| *index < tray.columns.first).peekable();
-        let Some(first_slot) = old.peek().and_then(|(index, _)| tray.slot(*index)) else {
+        let drawn = indexed.filter(|(_, entry)| !(tray.columns.hides_no_ops && entry.is_no_op()));
+        let mut old = drawn.skip_while(|(index, _)| *index < tray.columns.first).peekable();
+        // An entry that a hidden no-op has replaced has lost its column.
+        let nearest_slot = |index: u64| {
+            let columns = &tray.columns;
+            let mut indexes = (index..=columns.last()).chain((columns.first..index).rev());
+            tray.slot(index).or_else(|| {
+                indexes
+                    .find_map(|index| tray.slot(index))
+                    .filter(|_| columns.hides_no_ops)
+            })
+        };
+        let Some(first_slot) = old.peek().and_then(|(index, _)| nearest_slot(*index)) else {
             return Vec::new();
         };
 

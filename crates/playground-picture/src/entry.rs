@@ -5,25 +5,25 @@
 //! and outline show its state, such as committed or not on disk (see [`entry_box`]).
 //!
 //! The text depends on how much [`Detail`] there is room for. A write reads "x=1" above its term, "T2".
-//! `Mini` has one line at most.
+//! If `key=value` is too wide, the key moves to the second line. `Mini` has one line at most.
 
-use playground_model::{EntryState, EntryView, Layer, MemberChange, NO_OP_LABEL};
+use playground_model::label::{Conditional, Labels};
+use playground_model::{EntryState, EntryView, Layer, MemberChange, NO_OP_LABEL, Scene};
 use playground_text::{Lang, controls, picture as words};
 use unicode_segmentation::UnicodeSegmentation;
 
 use super::Picture;
 use super::shape::{self, Dash, Pen, Shape};
+use super::writes::is_short;
 use crate::layout::{Detail, Font, Point, Rect, Tenths, tenths};
 use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade, TERMS};
 
 /// The total padding on the two sides of a label.
-const PADDING: f64 = 5.6;
+pub(super) const PADDING: f64 = 5.6;
 /// The width and height of a message whose entries have no room for words.
 const WORDLESS_SIZE: [f64; 2] = [12.0, 14.0];
 /// How far the next entry of a batch peeks out from behind the first.
 const STACK_OFFSET: f64 = 3.0;
-/// The room for a write's label within a phrase.
-const WRITE_NAME_WIDTH_MAX: f64 = 64.0;
 
 /// An entry's box and text, without a position.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -41,31 +41,55 @@ pub struct Chip {
     pub(super) is_stack: bool,
     /// Whether the entry has been overwritten.
     pub(super) is_struck_out: bool,
+    /// Whether the entry is a conditional write that had no effect. A line through its label shows that.
+    pub(super) has_failed: bool,
 }
 
 impl Picture {
     /// An entry at its natural width, but no wider than `width_max`. With `shows_term`, the term is written below
     /// the command.
-    pub(super) fn chip(&self, entry: &EntryView, detail: Detail, shows_term: bool, width_max: f64) -> Chip {
+    pub(super) fn chip(
+        &self,
+        entry: &EntryView,
+        labels: &Labels,
+        detail: Detail,
+        shows_term: bool,
+        width_max: f64,
+    ) -> Chip {
         let color = self.term_color(entry.term);
+        let room = width_max - PADDING;
         let mut lines = self.chip_lines(entry, detail, shows_term);
-        for (text, font) in &mut lines {
-            *text = font.abridged(text, width_max - PADDING);
+        if entry.is_write() && !lines.is_empty() {
+            lines = fit_write(entry, &lines, labels, room);
+        }
+        for (text, font) in lines.iter_mut().skip(usize::from(entry.is_write())) {
+            *text = font.abridged(text, room);
         }
         Chip {
             colors: [color.line, color.fill],
             differs: entry.differs && self.layers.has(Layer::Details),
+            has_failed: entry.conditional == Some(Conditional::Failed),
             ..Chip::around(lines, self.layers.shown_state(entry.state), detail)
         }
     }
 
     /// An entry with one line of text, for the low trays of [`Detail::Mini`].
-    pub(super) fn one_line_chip(&self, entry: &EntryView, width_max: f64) -> Chip {
-        let mut chip = self.chip(entry, Detail::Small, false, width_max);
-        if let (Some(change), Some(&(_, font))) = (entry.change, chip.lines.first()) {
-            let text = font.abridged(&self.localize(&change.text()), width_max - PADDING);
-            chip = chip.widened(font.width(&text) + PADDING);
-            chip.lines = vec![(text, font)];
+    pub(super) fn one_line_chip(&self, entry: &EntryView, labels: &Labels, width_max: f64) -> Chip {
+        let mut chip = self.chip(entry, labels, Detail::Small, false, width_max);
+        let room = width_max - PADDING;
+        if let Some(&(_, font)) = chip.lines.first() {
+            let text = match entry.change {
+                Some(change) => Some(font.abridged(&self.localize(&change.text()), room)),
+                None if entry.is_write() && !entry.is_copy => {
+                    Some(labels.fit(&entry.label, |text| font.width(text) <= room))
+                }
+                None => None,
+            };
+            if let Some(text) = text {
+                let (width_min, _) = chip_size_min(Detail::Small, 1);
+                chip = chip.widened(width_min.max(font.width(&text) + PADDING));
+                chip.lines = vec![(text, font)];
+            }
         }
         // Of a retry's two lines, the word says more.
         chip.lines.drain(..chip.lines.len().saturating_sub(1));
@@ -118,27 +142,30 @@ impl Picture {
             label => vec![(label.to_owned(), metrics.entry)],
         };
         // A retry must not look like a write that has run twice. Its color still shows its term.
-        if entry.is_copy {
-            lines.push((self.localize(&words::retried()), Font::regular(small.size() - 1.0)));
-        } else if shows_term && has_term {
-            let term = words::term_in_short(entry.term);
-            lines.push((self.localize(&term), Font::regular(small.size() - 1.0)));
-        }
+        let below = match entry.conditional {
+            _ if entry.is_copy => Some(words::retried()),
+            Some(conditional) => Some(conditional.text()),
+            None => (shows_term && has_term).then(|| words::term_in_short(entry.term)),
+        };
+        lines.extend(below.map(|text| (self.localize(&text), Font::regular(small.size() - 1.0))));
         lines
     }
 
     /// The chip for a message that carries `count` entries, of which `entry` is the first. Only its color shows the
     /// term. Several entries are drawn as a stack.
-    pub(super) fn chip_in_flight(&self, entry: &EntryView, count: u64, is_wordless: bool) -> Chip {
+    pub(super) fn chip_in_flight(&self, scene: &Scene, entry: &EntryView, count: u64, is_wordless: bool) -> Chip {
         let detail = if is_wordless {
             Detail::Mini
         } else {
             self.ring.detail.clamp(Detail::Small, Detail::Compact)
         };
-        let mut chip = self.quieted(
-            self.chip(entry, detail, false, detail.metrics().card_width / 2.0),
-            entry,
-        );
+        let metrics = detail.metrics();
+        let mut width_max = metrics.card_width / 2.0;
+        if entry.is_write() && (!is_short(&entry.label) || entry.conditional.is_some()) {
+            width_max = (self.value_width(entry) + PADDING).clamp(width_max, metrics.card_width);
+        }
+        let labels = self.labels_unless(scene, metrics.entry.width(&entry.label) + PADDING <= width_max);
+        let mut chip = self.quieted(self.chip(entry, &labels, detail, false, width_max), entry);
         chip.is_stack = count > 1;
         match chip.lines[..] {
             [] => chip.size = WORDLESS_SIZE.map(tenths),
@@ -156,8 +183,17 @@ impl Picture {
         chip
     }
 
+    /// The [`Picture::entry_name`], followed by a shorter one for a narrow card if the write is long.
+    pub(super) fn entry_names(&self, scene: &Scene, entry: Option<&EntryView>, index: u64) -> Vec<String> {
+        let mut names = vec![self.entry_name(scene, entry, index)];
+        if let Some(entry) = entry.filter(|entry| entry.is_write()) {
+            names.extend(self.shortest_write_name(scene, &entry.label));
+        }
+        names
+    }
+
     /// What to call the entry at `index` in a sentence: "x=1" for a write, or "entry 3" if its content is unknown.
-    pub(super) fn entry_name(&self, entry: Option<&EntryView>, index: u64) -> String {
+    pub(super) fn entry_name(&self, scene: &Scene, entry: Option<&EntryView>, index: u64) -> String {
         let member_change = entry.and_then(|entry| entry.change);
         let label = entry.map_or("", |entry| &*entry.label);
         match (member_change, label) {
@@ -169,18 +205,30 @@ impl Picture {
             (None, "") => self.localize(&words::entry(index)),
             (None, NO_OP_LABEL) if self.layers.has(Layer::QuietNoOps) => self.localize(&words::entry(index)),
             (None, NO_OP_LABEL) => self.localize(&controls::no_op()),
-            (None, label) => self.write_name(label),
+            (None, label) => self.write_name(scene, label),
         }
-    }
-
-    /// Shortens the label of a client's write, such as "x=1", for use in a sentence.
-    pub(super) fn write_name(&self, label: &str) -> String {
-        self.ring.metrics().note.abridged(label, WRITE_NAME_WIDTH_MAX)
     }
 }
 
+/// Fits a write's `lines` into `room`. A key that has no room beside its value goes below it, even if the term has to
+/// give way. The entry's color shows the term anyway.
+fn fit_write(entry: &EntryView, lines: &[(String, Font)], labels: &Labels, room: f64) -> Vec<(String, Font)> {
+    let (_, font) = lines[0];
+    let below = lines.get(1);
+    let key_font = below.map_or(Font::regular(font.size() - 1.0), |&(_, font)| font);
+    let fits = |font: Font| move |text: &str| font.width(text) <= room;
+
+    let has_remark = entry.is_copy || entry.conditional.is_some();
+    let term = below.map(|(term, _)| term.as_str());
+    if !has_remark && let Some([value, key]) = labels.fit_in_two_lines(&entry.label, term, fits(font), fits(key_font)) {
+        return vec![(value, font), (key, key_font)];
+    }
+    let label = (labels.fit(&entry.label, fits(font)), font);
+    [label].into_iter().chain(below.cloned()).collect()
+}
+
 /// The least width and the height of a chip with this many lines of text.
-fn chip_size_min(detail: Detail, line_count: usize) -> (f64, f64) {
+pub(super) fn chip_size_min(detail: Detail, line_count: usize) -> (f64, f64) {
     let has_two_lines = line_count > 1;
     match detail {
         Detail::Full => (31.0, 30.0),
@@ -227,6 +275,7 @@ impl Chip {
             differs: false,
             is_stack: false,
             is_struck_out: false,
+            has_failed: false,
         }
     }
 
@@ -277,13 +326,16 @@ impl Chip {
 
         // Center the lines vertically as one block.
         let mut top = -self.lines.iter().map(|(_, font)| font.size()).sum::<f64>() / 2.0;
-        for (text, font) in &self.lines {
-            shapes.push(Shape::text(
-                text.clone(),
-                center + Point::new(0.0, top + font.size() / 2.0),
-                *font,
-                ink,
-            ));
+        for (nth, (text, font)) in self.lines.iter().enumerate() {
+            let middle = center + Point::new(0.0, top + font.size() / 2.0);
+            shapes.push(Shape::text(text.clone(), middle, *font, ink));
+            if nth == 0 && self.has_failed {
+                let half = Point::new(font.width(text) / 2.0 + 1.0, 0.0);
+                shapes.push(Shape::stroked(
+                    shape::polyline([middle - half, middle + half]),
+                    Pen::new(ink, 1.0),
+                ));
+            }
             top += font.size();
         }
         shapes

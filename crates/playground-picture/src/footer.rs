@@ -16,7 +16,8 @@ use playground_text::{Text, picture as words};
 use super::counters::Counter;
 use super::glyph::Glyph;
 use super::pips::Pips;
-use super::{Clock, Mark, Picture};
+use super::writes::TrayLabels;
+use super::{Clock, Mark, Picture, key_marks};
 use crate::layout::{Detail, FOOTER_ROW, Point, Rect, Ring};
 use crate::palette::{BAD, INK, PANEL};
 
@@ -51,7 +52,7 @@ impl Picture {
             .then(|| (self.ring.frame.bottom() - key.top) * self.ring.scale)
     }
 
-    pub(super) fn draw_footer(&self, scene: &Scene, clock: Clock, marks: &mut Vec<Mark>) {
+    pub(super) fn draw_footer(&self, scene: &Scene, writes: &TrayLabels, clock: Clock, marks: &mut Vec<Mark>) {
         let Some(footer) = self.ring.footer else { return };
         let warning = self.warning_glyph(scene, footer.width);
         if self.ring.spec.has_status {
@@ -73,8 +74,28 @@ impl Picture {
 
         match self.footer_counter(scene, clock) {
             Some((server, counter)) => self.draw_tally_in_footer(server, counter, marks),
-            None => marks.extend(self.key.marks.iter().cloned()),
+            None => match self.shared_key_glyph(writes) {
+                Some(sentence) => self.draw_key_after(sentence, marks),
+                None => marks.extend(self.key.marks.iter().cloned()),
+            },
         }
+    }
+
+    /// Draws a sentence, followed by as much of the key as there is room for.
+    fn draw_key_after(&self, sentence: Glyph, marks: &mut Vec<Mark>) {
+        const SPACE: f64 = 16.0;
+        let row = key_area(&self.ring);
+        let taken = sentence.width() + SPACE;
+        let rest = Rect::new(row.left + taken, row.top, row.width - taken, row.height);
+        let key = key_marks(&self.key.source, &self.ring, rest);
+        let key_left = key
+            .iter()
+            .filter_map(Mark::bounds)
+            .map(|bounds| bounds.left)
+            .reduce(f64::min);
+        let x = key_left.map_or(row.center().x, |left| left - SPACE - sentence.width() / 2.0);
+        marks.push(Mark::stamp(sentence, Point::new(x, row.center().y)));
+        marks.extend(key);
     }
 
     /// Draws a red box that says "No majority", with a count such as "3 available, needs 4" on a second line.

@@ -65,6 +65,7 @@ mod subject;
 pub mod svg;
 mod table;
 mod trays;
+mod writes;
 
 use std::rc::Rc;
 
@@ -87,7 +88,7 @@ pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_hei
 use playground_model::zones::ZoneView;
 use playground_model::{Highlight, Layer, Layers, Scene};
 
-use crate::layout::{Font, NAME_FONT_MIN, Ring, RingSpec, ZoneSpec};
+use crate::layout::{Font, NAME_FONT_MIN, Rect, Ring, RingSpec, ZoneSpec};
 use crate::palette::{TermColor, term_color};
 use key::Key;
 
@@ -172,7 +173,7 @@ impl Picture {
             Some(ring) if ring.spec == spec => Rc::clone(ring),
             _ => Rc::new(Ring::new(spec)),
         };
-        let marks = key_marks(&key, &ring);
+        let marks = key_marks(&key, &ring, footer::key_area(&ring));
         Picture {
             ring,
             layers,
@@ -190,7 +191,7 @@ impl Picture {
     /// The same layout with fewer layers.
     fn reduced_to(self, layers: Layers, scene: &Scene) -> Picture {
         let source = Key::new(scene, layers, self.locale.lang);
-        let marks = key_marks(&source, &self.ring);
+        let marks = key_marks(&source, &self.ring, footer::key_area(&self.ring));
         Picture {
             layers,
             key: Rc::new(DrawnKey { source, marks }),
@@ -203,7 +204,7 @@ impl Picture {
     fn reduce_key_to_stop(&mut self, scene: &Scene) {
         let Some(present) = scene.symbols_at_stop() else { return };
         let source = self.key.source.reduced_to(present);
-        let marks = key_marks(&source, &self.ring);
+        let marks = key_marks(&source, &self.ring, footer::key_area(&self.ring));
         self.key = Rc::new(DrawnKey { source, marks });
     }
 
@@ -266,7 +267,7 @@ impl Picture {
         self.draw_effects(scene, &trays, &subject, clock, &mut marks);
         self.draw_cards(scene, &subject, clock, &mut marks);
         self.draw_clients(scene, &subject, &mut marks);
-        self.draw_footer(scene, clock, &mut marks);
+        self.draw_footer(scene, &columns.writes, clock, &mut marks);
         marks
     }
 
@@ -280,8 +281,8 @@ impl Picture {
     }
 }
 
-fn key_marks(key: &Key, ring: &Ring) -> Vec<Mark> {
-    let (area, font) = (footer::key_area(ring), key_font(ring));
+fn key_marks(key: &Key, ring: &Ring, area: Rect) -> Vec<Mark> {
+    let font = key_font(ring);
     if ring.has_words() {
         key.without_message_signs().marks(area, font)
     } else {
@@ -321,6 +322,7 @@ fn ring_spec(
         servers: scene.servers.len(),
         newcomers: scene.seats() - scene.servers.len(),
         has_logs: layers.has(Layer::Logs),
+        has_long_writes: !has_heavy_workload(scene) && !scene.write_labels().all(writes::is_short),
         has_footer: layers.has(Layer::Key) || warns_of_lost_majority,
         has_status: footer::shows_voters(scene, layers) || (warns_of_lost_majority && will_lose_majority),
         key_widths,
@@ -334,6 +336,7 @@ fn ring_spec(
             })
             .collect(),
         automatic_clients: scene.activity.automatic_clients,
+        client_ems: clients::status_ems(scene, locale),
         zones: scene.zones.iter().map(zone).collect(),
     }
 }

@@ -92,7 +92,8 @@ impl Picture {
         let named = scene.cast().map_or(&[][..], |cast| &cast.named_indexes);
         let is_wanted = !named.is_empty()
             || scene.cast().is_some_and(|cast| cast.wants_indexes)
-            || self.highlight.targets().any(is_index);
+            || self.highlight.targets().any(is_index)
+            || have_different_columns(trays);
         let font = Font::regular(self.ring.metrics().note.size().min(12.0));
         for tray in trays.iter().filter(|tray| is_wanted || tray.compared.is_some()) {
             let Some(card) = self.ring.seat(tray.server).card else {
@@ -177,6 +178,9 @@ impl Picture {
                 marks.push(placeholder(slot));
                 continue;
             };
+            if columns.hides_no_ops && entry.is_no_op() {
+                continue;
+            }
             let mut chip = self.slot_chip(slot, entry, columns);
             if !subject.labels_no_op(*server, index) {
                 chip = self.quieted(chip, entry);
@@ -240,6 +244,15 @@ impl Picture {
         let font = Font::regular(self.ring.metrics().note.size().min(12.0));
         self.snapshot_block(row, block.grown(-1.0), font)
     }
+}
+
+/// Whether some trays end with their own latest write, so that entries in the same place have different indexes.
+fn have_different_columns(trays: &[Tray]) -> bool {
+    let mut ends = trays
+        .iter()
+        .filter(|tray| tray.compared.is_none())
+        .map(|tray| tray.columns.last());
+    ends.next().is_some_and(|first| ends.any(|end| end != first))
 }
 
 /// A placeholder for an entry that this server does not have.

@@ -4,7 +4,7 @@
 //! is a capsule with an icon and a few words. Where there is no room for words, a message is a *sign*: the same shape
 //! without its text.
 
-use playground_model::{AnswerView, Cargo, MessageKind, MessageView, label};
+use playground_model::{AnswerView, Cargo, MessageKind, MessageView, Scene, label};
 use playground_text::{Lang, Text, logs, picture as words};
 
 use super::Picture;
@@ -14,18 +14,16 @@ use super::shape::Dash;
 use crate::layout::{Detail, Font, is_dense};
 use crate::palette::{BAD, GOOD, INK, MUTED, Shade};
 
-/// The maximum text width of a client's request or answer.
-const REQUEST_WIDTH_MAX: f64 = 60.0;
 /// The size of the gray icons for a lost message and a routine reply.
 const MUTED_ICON_SIZE: f64 = 10.0;
 
 impl Picture {
     /// Returns a message's glyph and the color of the trail behind it. With `is_sign`, the glyph has no text.
-    pub(super) fn message_glyph(&self, message: &MessageView, is_sign: bool) -> (Glyph, Shade) {
+    pub(super) fn message_glyph(&self, scene: &Scene, message: &MessageView, is_sign: bool) -> (Glyph, Shade) {
         let color = self.term_color(message.term).line;
         let kind = match (&message.cargo, message.kind) {
             (Cargo::Entry(_, entry), MessageKind::Entries(count)) => {
-                return (Glyph::Entry(self.chip_in_flight(entry, count, is_sign)), color);
+                return (Glyph::Entry(self.chip_in_flight(scene, entry, count, is_sign)), color);
             }
             (Cargo::NoNews, _) => return (routine_reply(), MUTED),
             // A server learns of its removal from an empty snapshot, which is drawn like a rejection.
@@ -36,7 +34,7 @@ impl Picture {
         let text = if is_sign {
             Some(String::new())
         } else {
-            self.payload_text(&message.cargo)
+            self.payload_text(scene, &message.cargo)
         };
         kind_glyph(kind, text, color, self.ring.metrics().note, self.locale.lang)
     }
@@ -53,9 +51,8 @@ impl Picture {
     }
 
     /// Describes what a message carries, such as the write `x=3`. Returns `None` if the message's kind says it all.
-    fn payload_text(&self, cargo: &Cargo) -> Option<String> {
-        let font = self.ring.metrics().note;
-        let shorten = |text: &str| font.abridged(text, REQUEST_WIDTH_MAX);
+    fn payload_text(&self, scene: &Scene, cargo: &Cargo) -> Option<String> {
+        let shorten = |label: &str| self.write_name(scene, label);
         // Only a large ring with few servers has room for the longer wordings.
         let is_roomy = self.ring.detail == Detail::Full && !is_dense(self.ring.seats.len());
         let text = match cargo {
@@ -63,7 +60,7 @@ impl Picture {
             Cargo::Removal => self.localize(&words::removed()),
             Cargo::Refusal(reason) => self.localize(reason),
             Cargo::Confirms(index, entry) => {
-                let name = self.entry_name(Some(entry), *index);
+                let name = self.entry_name(scene, Some(entry), *index);
                 if is_roomy {
                     self.localize(&words::has(&name))
                 } else {
@@ -73,15 +70,14 @@ impl Picture {
             Cargo::Write(write) if is_roomy => self.localize(&words::write(&shorten(write))),
             Cargo::Write(write) => shorten(write),
             Cargo::Read(key, mode) => self.localize(&label::read(&shorten(key), *mode)),
-            Cargo::Answer(answer) => self.answer_words(answer, is_roomy, REQUEST_WIDTH_MAX),
+            Cargo::Answer(answer) => self.answer_words(scene, answer, is_roomy),
         };
         Some(text)
     }
 
-    /// Describes a server's answer to a client. Each key and value is shortened to `width_max`, and `is_roomy` selects
-    /// the longer wording where there are two.
-    pub(super) fn answer_words(&self, answer: &AnswerView, is_roomy: bool, width_max: f64) -> String {
-        let short = |text: &str| self.ring.metrics().note.abridged(text, width_max);
+    /// Describes a server's answer to a client. `is_roomy` selects the longer wording where there are two.
+    fn answer_words(&self, scene: &Scene, answer: &AnswerView, is_roomy: bool) -> String {
+        let short = |label: &str| self.write_name(scene, label);
         let text = match answer {
             AnswerView::Written(write) if !is_roomy => return short(write),
             AnswerView::Written(write) => words::written(&short(write)),
@@ -89,7 +85,13 @@ impl Picture {
             AnswerView::Value {
                 key,
                 value: Some(value),
-            } => words::value(&short(key), &short(value)),
+            } => {
+                let pair = format!("{key}={value}");
+                match short(&pair) {
+                    whole if whole == pair => words::value(key, value),
+                    part => words::got(&part),
+                }
+            }
             AnswerView::Value { key, value: None } if !is_roomy => words::no_value_in_short(&short(key)),
             AnswerView::Value { key, value: None } => words::no_value(&short(key)),
         };

@@ -48,6 +48,7 @@ impl Picture {
     /// The flight of a message that may differ from the one in the scene, for example while it is being dragged.
     pub fn flight<'a>(&self, scene: &Scene, message: &'a MessageView) -> Flight<'a> {
         self.build_flight(
+            scene,
             message,
             self.is_sign(scene, message),
             &Barriers::new(&self.ring, &scene.links),
@@ -90,7 +91,7 @@ impl Picture {
     ) -> Vec<Flight<'a>> {
         let build = |message: &'a MessageView| {
             let is_sign = self.is_sign(scene, message) || sign_kinds.contains(&discriminant(&message.kind));
-            self.build_flight(message, is_sign, barriers)
+            self.build_flight(scene, message, is_sign, barriers)
         };
         let staged = &scene.staging.messages;
         let is_staged = |message: &MessageView| staged.iter().any(|(other, _)| other.id == message.id);
@@ -159,8 +160,14 @@ impl Picture {
         }
     }
 
-    fn build_flight<'a>(&self, message: &'a MessageView, is_sign: bool, barriers: &Barriers) -> Flight<'a> {
-        let (glyph, color) = self.message_glyph(message, is_sign);
+    fn build_flight<'a>(
+        &self,
+        scene: &Scene,
+        message: &'a MessageView,
+        is_sign: bool,
+        barriers: &Barriers,
+    ) -> Flight<'a> {
+        let (glyph, color) = self.message_glyph(scene, message, is_sign);
         Flight {
             message,
             route: self.route(message, glyph.size(), barriers),

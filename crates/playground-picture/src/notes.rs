@@ -55,7 +55,7 @@ impl Picture {
         let mut latest_event_note = None;
         for (effect, _progress) in self.visible_effects(scene, clock) {
             if effect.server == server.id
-                && let Some(note) = self.event_note(&effect.kind, server, counter.as_ref())
+                && let Some(note) = self.event_note(scene, &effect.kind, server, counter.as_ref())
             {
                 latest_event_note = Some(note);
             }
@@ -107,14 +107,21 @@ impl Picture {
 
     /// Describes an event that has just happened to a server. Returns `None` if the event needs no words, or if the
     /// counter's note should appear instead, as after an election.
-    fn event_note(&self, event: &EffectKind, server: &ServerView, counter: Option<&Counter>) -> Option<Note> {
+    fn event_note(
+        &self,
+        scene: &Scene,
+        event: &EffectKind,
+        server: &ServerView,
+        counter: Option<&Counter>,
+    ) -> Option<Note> {
         Some(match event {
             EffectKind::Overwritten { first, count, old } => {
                 // A single entry is named if there is room. The shorter wordings give only the number of entries.
                 let only = if *count == 1 { old.first() } else { None };
-                let named = only.map(|entry| words::overwritten_entry(&self.entry_name(Some(entry), *first)));
+                let names = only.map_or_else(Vec::new, |entry| self.entry_names(scene, Some(entry), *first));
+                let named = names.iter().map(|name| words::overwritten_entry(name));
                 let counted = [words::overwritten(*count), words::overwritten_in_short(*count)];
-                Note::new(BAD, Vec::from_iter(named.into_iter().chain(counted)))
+                Note::new(BAD, Vec::from_iter(named.chain(counted)))
             }
             EffectKind::TimedOut => timeout_note(server, counter)?,
             EffectKind::Elected if counter.is_none() || self.is_trace => Note::new(INK, [words::elected()]),

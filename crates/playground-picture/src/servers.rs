@@ -5,7 +5,7 @@
 //!
 //! `radius` is the radius of a follower's circle. The larger `reach` encloses any role's shape and its timer.
 
-use playground_model::{DiskState, Layer, Membership, Role, Scene, ServerView, TimerKind};
+use playground_model::{DiskState, Layer, Membership, Role, Scene, ServerView, TimerKind, label};
 use playground_text::{picture, ring as words};
 
 use super::icon::Icon;
@@ -196,8 +196,7 @@ impl Picture {
 
         if let Some(pair) = &server.value {
             // If "x=1" does not fit, "1" may.
-            let value = pair.split_once('=').map_or(&**pair, |(_, value)| value);
-            let wordings = [pair.to_string(), value.to_owned()];
+            let wordings = [pair.to_string(), label::value(pair).to_owned()];
             return Some(fit_subtitle(wordings, metrics.name, VALUE_WIDTH_MAX * self.ring.radius));
         }
         if !self.layers.has(Layer::Terms) || self.layers.has(Layer::Values) {

@@ -21,6 +21,7 @@ mod states;
 
 use std::rc::Rc;
 
+use playground_model::label::Labels;
 use playground_model::lag::Lag;
 use playground_model::table::{Pointer, TableStyle};
 use playground_model::{EntryState, EntryView, Layer, LogRow, Role, Scene, ServerView};
@@ -203,9 +204,9 @@ impl Picture {
     }
 
     /// An entry's box and label. Some examples show only the terms, as the paper's figures do.
-    fn table_chip(&self, scene: &Scene, entry: &EntryView, width_max: f64) -> Chip {
+    fn table_chip(&self, scene: &Scene, entry: &EntryView, labels: &Labels, width_max: f64) -> Chip {
         let shows_term = true;
-        let mut chip = self.chip(entry, Detail::Compact, shows_term, width_max);
+        let mut chip = self.chip(entry, labels, Detail::Compact, shows_term, width_max);
         if scene.cluster.shows_only_terms {
             let term = self
                 .layers
@@ -214,7 +215,7 @@ impl Picture {
             chip.lines = Vec::from_iter(term);
         } else if entry.change.is_some() {
             // A membership change is always labeled in full.
-            chip = self.chip(entry, Detail::Full, shows_term, width_max);
+            chip = self.chip(entry, labels, Detail::Full, shows_term, width_max);
         }
         chip
     }
@@ -224,7 +225,9 @@ impl Picture {
         let mut entries = rows
             .iter()
             .flat_map(|row| grid.indexes.iter().filter_map(|&index| entry_view(row.log, index)));
-        entries.all(|entry| ENLARGEMENT * self.table_chip(scene, &entry, COLUMN_MAX).width() <= grid.column_width - GAP)
+        entries.all(|entry| {
+            ENLARGEMENT * self.table_chip(scene, &entry, &grid.labels, COLUMN_MAX).width() <= grid.column_width - GAP
+        })
     }
 
     /// Draws one block across the columns that a snapshot has replaced.
@@ -264,7 +267,7 @@ impl Picture {
             let (Some(entry), Some(cell)) = (entry_view(log, index), grid.cell(index, top)) else {
                 continue;
             };
-            let mut chip = self.table_chip(scene, &entry, cell.width);
+            let mut chip = self.table_chip(scene, &entry, &grid.labels, cell.width);
             if !subject.labels_no_op(log.server, index) {
                 chip = self.quieted(chip, &entry);
             }
@@ -325,5 +328,6 @@ pub(super) fn entry_view(row: &LogRow, index: u64) -> Option<EntryView> {
         },
         differs: row.differs(index),
         is_copy: entry.is_copy,
+        conditional: entry.conditional,
     })
 }

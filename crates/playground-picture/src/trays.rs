@@ -1,7 +1,8 @@
 //! Decides which part of its log each tray shows.
 //!
-//! All trays share their [`Columns`], with one exception. If a compared entry has no column, its tray
-//! begins with that entry for as long as the comparison is shown.
+//! All trays share their [`Columns`], unless that would leave out what one of them has to show. A tray begins with a
+//! compared entry for as long as the comparison is shown. Long writes leave room for few columns, so a tray can also
+//! end with its own latest write.
 
 use std::borrow::Cow;
 
@@ -43,7 +44,9 @@ impl Picture {
     }
 
     pub(super) fn trays<'a>(&self, scene: &'a Scene, columns: &'a Columns) -> Vec<Tray<'a>> {
-        let tray = |(server, tail)| {
+        let shows_latest_writes =
+            columns.writes.are_long && !columns.are_blocks && self.pointed_at(scene).first_index().is_none();
+        let tray = |(server, tail): (u64, &'a LogTail)| {
             let comparison = scene.staging.comparison.map(|(comparison, _)| comparison);
             let compared = comparison.and_then(|comparison| comparison.index_in(server));
             let mut tray = Tray {
@@ -60,6 +63,14 @@ impl Picture {
                 let tail = tail_from(scene, server, index)?;
                 tray.columns = Cow::Owned(self.columns_from(index, &tail, columns, tray.area));
                 tray.tail = Cow::Owned(tail);
+            } else if shows_latest_writes
+                && compared.is_none()
+                && let Some(index) = tail.latest_write()
+                && tray.slot(index).is_none()
+                && !scene.hides_index(index)
+            {
+                tray.columns = Cow::Owned(self.columns_until(scene, index, columns));
+                tray.has_slots = true;
             }
             Some(tray)
         };

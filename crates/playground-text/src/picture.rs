@@ -8,6 +8,11 @@ crate::texts! {
     entry(index) = "entry {index}", "条目 {index}";
     /// Below a write that is already earlier in the log.
     retried = "retry", "重试";
+    /// Below a conditional write.
+    if_unset = "if unset", "若不存在";
+    no_effect = "no effect", "未生效";
+    /// In the footer, if the entries show only their values.
+    each_write_sets(key: &str) = "Each write sets {key}", "写入的键都是 {key}";
     has_and_behind(has, count) = "← has {has} {has|entry|entries}, {count} behind", "← 已有 {has} 条，落后 {count} 条";
     behind(count) = "← {count} {count|entry|entries} behind", "← 落后 {count} 个条目";
     behind_in_short(count) = "← {count} behind", "← 落后 {count}";
@@ -69,6 +74,7 @@ crate::texts! {
     /// Joint consensus. Each argument looks like `1/2`: the votes received and the votes needed.
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";
     committed(entry: &str) = "{entry} is committed", "{entry}已提交";
+    had_no_effect(entry: &str) = "{entry} had no effect", "{entry}未生效";
     committed_with(entry: &str, copies) = "{entry} committed: {copies} {copies|copy|copies}", "{entry}已提交，{copies} 个副本";
     old_term(entry: &str) = "{entry} is on hold: from an old term", "{entry}来自旧任期，暂不提交";
     old_term_in_short = "old term: on hold", "旧任期，暂不提交";
@@ -137,7 +143,7 @@ crate::texts! {
     // Clients.
     client(client) = "client C{client}", "客户端 C{client}";
     waiting_for(request: &str) = "waiting for {request}", "等待 {request}";
-    waiting = "waiting", "等待中";
+    waiting_for_in_short(request: &str) = "awaits {request}", "等待 {request}";
     client_waits_for(client, request: &str) = "C{client} awaits {request}", "C{client} 等待 {request}";
     client_waits(client) = "C{client} waits", "C{client} 等待中";
     /// A client sends one request at a time, and the others wait in its queue.
@@ -146,12 +152,15 @@ crate::texts! {
     client_overlapped(client, write: &str) = "C{client} overlapped {write}", "C{client} 与 {write} 并发";
     client_concurrent(client) = "C{client} overlapped", "C{client} 并发读";
     refused_by(server) = "refused by {server:name}", "被 {server:name} 拒绝";
+    refused_by_name(server: &str) = "refused by {server}", "拒绝方：{server}";
     stale(answer: &str) = "{answer} (stale)", "{answer}，旧值";
     wrong(answer: &str) = "{answer} (wrong)", "{answer}，有误";
     lost(answer: &str) = "{answer} (lost)", "{answer}（丢失）";
     written(write: &str) = "{write} written", "{write} 已写入";
     not_written(write: &str) = "{write} not written", "{write} 未写入";
     value(key: &str, value: &str) = "{key} was {value}", "读到 {key}={value}";
+    /// The pair may have lost its key.
+    got(pair: &str) = "got {pair}", "读到 {pair}";
     no_value_in_short(key: &str) = "no {key}", "无 {key}";
     no_value(key: &str) = "{key} was unset", "{key} 不存在";
 

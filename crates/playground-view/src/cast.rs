@@ -37,15 +37,13 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
     };
 
     let mut timeline = Timeline::replay(play.recording.clone());
-    let mut indexes = Indexes::default();
     let mut from_step = start.step;
     for stop in stops.iter().take_while(|stop| stop.step <= STEPS_MAX && !stop.is_end) {
-        let mut of_step = sample_symbols_before(&mut timeline, from_step, stop, &mut indexes);
+        let mut of_step = sample_symbols_before(&mut timeline, from_step, stop);
         // A disk write takes so little time that nobody would see it between stops.
         of_step.remove(&Symbol::NotDurable);
 
         timeline.seek(stop.moment());
-        indexes.add(timeline.world());
         cast.loses_majority |= situation_at(&timeline).shortage.is_some();
         cast.has_values |= has_values(timeline.world());
 
@@ -58,8 +56,6 @@ pub(super) fn cast(play: &Play, start: Moment, stops: &[Stop]) -> Cast {
         cast.symbols_by_step.push(of_step.into_iter().collect());
         from_step = stop.step;
     }
-
-    cast.mixed_indexes = indexes.with_no_op.intersection(&indexes.with_other).copied().collect();
 
     if let Some(last) = stops.iter().rfind(|stop| stop.step <= STEPS_MAX) {
         timeline.seek(last.moment());
@@ -108,28 +104,6 @@ fn client_servers(timeline: &Timeline, start: Moment) -> Vec<(u64, u64)> {
     calls.into_iter().filter_map(most_asked).collect()
 }
 
-/// The log indexes at which each kind of entry has been seen.
-#[derive(Default)]
-struct Indexes {
-    with_no_op: BTreeSet<u64>,
-    with_other: BTreeSet<u64>,
-}
-
-impl Indexes {
-    fn add(&mut self, world: &World) {
-        for tail in tails(world) {
-            for (index, entry) in (1..=tail.last_index).rev().zip(tail.entries.iter().rev()) {
-                let seen = if entry.is_no_op() {
-                    &mut self.with_no_op
-                } else {
-                    &mut self.with_other
-                };
-                seen.insert(index);
-            }
-        }
-    }
-}
-
 /// Whether any server's state machine holds a value.
 fn has_values(world: &World) -> bool {
     let mut states = world.servers().iter().filter_map(Server::state);
@@ -145,12 +119,7 @@ fn is_open_ended(stops: &[Stop]) -> bool {
 }
 
 /// The symbols at up to [`SAMPLES`] evenly spaced steps before a stop, and at those that the script has waited for.
-fn sample_symbols_before(
-    timeline: &mut Timeline,
-    from_step: u64,
-    stop: &Stop,
-    indexes: &mut Indexes,
-) -> BTreeSet<Symbol> {
+fn sample_symbols_before(timeline: &mut Timeline, from_step: u64, stop: &Stop) -> BTreeSet<Symbol> {
     let stride = 1 + (stop.step.saturating_sub(from_step) / SAMPLES) as usize;
     let mut steps: BTreeSet<u64> = (from_step..stop.step).step_by(stride).collect();
     let awaited = stop.outline.awaited_steps.iter();
@@ -158,7 +127,6 @@ fn sample_symbols_before(
     let mut symbols = BTreeSet::new();
     for step in steps {
         timeline.seek(Moment { step, ..stop.moment() });
-        indexes.add(timeline.world());
         add_symbols(timeline, &messages_between_servers(timeline), &mut symbols);
     }
     symbols

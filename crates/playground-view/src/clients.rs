@@ -35,6 +35,7 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
             refused_by: client.call().and_then(|call| answers.refused_by(id, call.serial)),
             call: client.call().map(|call| PendingCall {
                 label: label::operation(&call.operation),
+                is_write: matches!(call.operation, Operation::Write(_)),
                 asked: call.asked.0,
                 tries: call.tries,
             }),

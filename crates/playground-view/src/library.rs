@@ -55,13 +55,12 @@ pub(super) fn to_example(
     add_steps_back(&play.recording, &mut stops);
 
     let mut cast = cast(play, start, &stops);
-    cast.subject = subject(play, &stops);
+    cast.writes = first_writes(play);
+    cast.subject = subject(&cast.writes, &stops);
     // A server with a name gets room in the ring, even if it never joins.
     cast.servers = cast.servers.max(scenario.presentation.names.given().len());
 
     let presentation = presentation(scenario).expect("it was checked when the scenario was parsed");
-    // Without the no-ops, the reader cannot count the entries.
-    cast.wants_indexes |= presentation.omissions.no_ops;
 
     Example {
         id: Rc::default(),
@@ -85,8 +84,7 @@ pub(super) fn to_example(
     }
 }
 
-/// The write that the captions name most often, or the only write. Of equals, the first wins.
-fn subject(play: &Play, stops: &[Stop]) -> Option<String> {
+fn first_writes(play: &Play) -> Vec<String> {
     /// A script can have thousands of writes.
     const CONSIDERED_MAX: usize = 32;
     let writes = play.recording.commands.iter().filter_map(|(_, command)| match command {
@@ -96,7 +94,11 @@ fn subject(play: &Play, stops: &[Stop]) -> Option<String> {
         } => Some(label::write(write).to_string()),
         _ => None,
     });
-    let writes: Vec<String> = writes.take(CONSIDERED_MAX).collect();
+    writes.take(CONSIDERED_MAX).collect()
+}
+
+/// The write that the captions name most often, or the only write. Of equals, the first wins.
+fn subject(writes: &[String], stops: &[Stop]) -> Option<String> {
     let mentions = |write: &String| stops.iter().filter(|stop| prose::names(&stop.text, write)).count();
     let named = writes
         .iter()

@@ -61,6 +61,7 @@ fn log_row(
             durable_index,
             applies_copies,
             members: known_members(world, server),
+            failed_writes: world.failed_writes().clone(),
         }),
         first_index: log.first_index().0,
         commit_index: commit_index.0,

@@ -23,9 +23,15 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
     let header = &scenario.presentation;
     let show = parse_line(header.show.as_ref(), PartSet::parse)?;
     let omissions = parse_hide(scenario, header)?.unwrap_or_default();
-    let default = is_story_of_states(scenario).then(|| Layers::DEFAULT.with(Layer::States));
-    let parse_layers = |text: &str| default.unwrap_or(Layers::DEFAULT).changed_by(text);
-    let layers = parse_line(header.layers.as_ref(), parse_layers)?.or(default);
+    let mut default = Layers::DEFAULT;
+    if is_story_of_states(scenario) {
+        default = default.with(Layer::States);
+    }
+    // A log table shows a hidden no-op if a write follows it, and then has to say what it is.
+    if !mentions_no_ops(scenario) && !omissions.no_ops {
+        default = default.with(Layer::QuietNoOps);
+    }
+    let layers = parse_line(header.layers.as_ref(), |text| default.changed_by(text))?.or(Some(default));
 
     // In a sequence diagram without a log table, `hide` applies only to the diagram. If the reader opens the table, it
     // is complete. A clip shows the ring instead.
@@ -44,6 +50,17 @@ pub fn presentation(scenario: &Scenario) -> Result<Presentation, ParseError> {
 /// sequence diagram has to show those too.
 fn is_story_of_states(scenario: &Scenario) -> bool {
     !scenario.presentation.shows_sequence() && actions(scenario).any(|action| matches!(action, ScriptAction::Say(_)))
+}
+
+/// Whether a caption or a line has the word that the reader would look for in the logs.
+pub(super) fn mentions_no_ops(scenario: &Scenario) -> bool {
+    let mut texts = actions(scenario).filter_map(|action| match action {
+        ScriptAction::Say(caption) => Some(&caption.text),
+        ScriptAction::Narrate(text) => Some(text),
+        _ => None,
+    });
+    // The page has only the reader's language, so the words cannot come from its texts.
+    texts.any(|text| text.en.contains("no-op") || text.en.contains("空条目"))
 }
 
 /// What a scenario says about its sequence diagram, as far as that is known without playing it.

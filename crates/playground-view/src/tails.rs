@@ -1,5 +1,6 @@
 //! The tail of each server's log: the last few entries, which the ring shows beside the server.
 
+use playground_model::label::Conditional;
 use playground_model::{EntryState, EntryView, LogTail, MemberChange, label};
 use raft_core::{Entry, Index, Node, Payload};
 use raft_sim::{Server, World, kv};
@@ -54,6 +55,7 @@ pub(super) fn entry_view(world: &World, index: Index, entry: &Entry<kv::Command>
         state,
         differs: false,
         is_copy: false,
+        conditional: Conditional::of_entry(index, entry, world.failed_writes()),
     }
 }
 

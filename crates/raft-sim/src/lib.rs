@@ -36,6 +36,7 @@ mod difference;
 mod disk;
 mod event;
 mod event_queue;
+mod failed_writes;
 pub mod history;
 mod history_hash;
 mod ids;
@@ -66,6 +67,7 @@ pub use config::{Config, ConfigError, DiskConfig, ManualTimeout, NetworkConfig, 
 pub use difference::{ClientDifference, Difference, DifferingKey, ServerDifference, ServerStatus, ServerSummary};
 pub use disk::Disk;
 pub use event::{Event, EventKind, Observer};
+pub use failed_writes::FailedWrites;
 pub use history_hash::TraceHash;
 pub use ids::{EventId, MessageId, Moment};
 pub use network::Network;

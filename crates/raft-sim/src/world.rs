@@ -28,6 +28,7 @@ use std::sync::Arc;
 use raft_core::session::{ClientId, Serial};
 use raft_core::{Configuration, Effects, Index, Instant, NodeId, Random, Rule, Settings};
 
+use crate::FailedWrites;
 use crate::client::Client;
 use crate::config::initial_disk;
 use crate::event_queue::{EventQueue, Scheduled};
@@ -60,6 +61,7 @@ pub struct World {
     applied_max: Index,
     /// The value of each key at `applied_max`, even if the server that applied it is down now.
     latest_values: SortedMap<Arc<str>, Arc<str>>,
+    failed_writes: FailedWrites,
     /// The last configuration that any server has applied.
     committed_configuration: Configuration,
     trace_hash: TraceHash,
@@ -159,6 +161,7 @@ impl World {
             is_workload_stopped: false,
             applied_max: Index(0),
             latest_values: SortedMap::default(),
+            failed_writes: FailedWrites::default(),
             committed_configuration: configuration.clone(),
             trace_hash: TraceHash::default(),
             network: Network::new(&config),

@@ -10,7 +10,7 @@ mod columns;
 pub(crate) mod few_entries;
 mod fit;
 pub(crate) mod focus;
-mod label;
+pub(crate) mod label;
 pub(crate) mod log_scroll;
 mod pointers;
 mod row;
@@ -26,6 +26,7 @@ use yew::prelude::*;
 
 use crate::logs::columns::Columns;
 use crate::logs::focus::index_of;
+use crate::logs::label::ColumnLabels;
 use crate::logs::log_scroll::scroll_to_end;
 use crate::ui::{Intent, Ui, dom};
 
@@ -73,15 +74,23 @@ pub(crate) fn view(props: &Props) -> Html {
     let Props { logs, servers, ui, .. } = props;
     let (indexes, hidden_columns): (Vec<u64>, Vec<u64>) =
         (props.columns.from..=props.columns.to).partition(|&index| !props.omissions.hides_column(logs, index));
+    let labels = Rc::new(ColumnLabels::new(
+        logs,
+        &indexes,
+        props.is_narrow,
+        props.shows_comparisons,
+        ui.locale,
+    ));
     let rows = logs
         .iter()
         .zip(servers.iter())
         .filter(|(log, _)| !props.omissions.hides_row(log.server))
-        .map(|(log, server)| row::part(props, log, server, &hidden_columns).keyed(log.server));
+        .map(|(log, server)| row::part(props, log, server, &hidden_columns, &labels).keyed(log.server));
     let class = classes!(
         "scroller",
         props.is_terms_only.then_some("terms-only"),
         props.is_narrow.then_some("narrow"),
+        (labels.has_long_writes && !props.is_terms_only).then_some("long-writes"),
         (!props.at_end).then_some("scrolled-back"),
         (props.style != TableStyle::Pointers).then_some("large-cells"),
         (props.style == TableStyle::CommitSpan).then_some("with-span")
@@ -96,7 +105,7 @@ pub(crate) fn view(props: &Props) -> Html {
             }
             <div
                 {class}
-                data-label-ems={label::column_ems(logs, ui.locale).to_string()}
+                data-label-ems={labels.ems.to_string()}
                 tabindex="0"
                 role="group"
                 aria-label={controls::logs().text(ui.locale)}

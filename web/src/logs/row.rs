@@ -8,6 +8,8 @@
 //! Three kinds of emphasis have their own CSS classes: `asked` for the entry that the user has selected, `lit` for the
 //! column that the user points at, and `spot` or `spot-column` for what an author highlights.
 
+use std::rc::Rc;
+
 use playground_session::model::table::{Omissions, Pointer, TableStyle};
 use playground_session::model::{
     Comparison, Highlight, Layer, LogEntry, LogRow, NO_OP_LABEL, Role, Selection, ServerView, Target, prose,
@@ -18,13 +20,15 @@ use playground_text::{Text, logs, picture, sequence};
 use yew::prelude::*;
 
 use super::columns::Columns;
-use super::{Props, check_result, label, pointers, state};
+use super::label::ColumnLabels;
+use super::{Props, check_result, pointers, state};
 use crate::ring::server::role_class;
 use crate::ui::{Part, Ui};
 
 #[derive(PartialEq)]
 struct RowProps {
     row: LogRow,
+    labels: Rc<ColumnLabels>,
     pointers: Vec<Pointer>,
     snapshot_facts: Vec<Text>,
     /// What the example's author leaves out, such as no-ops.
@@ -35,6 +39,7 @@ struct RowProps {
     shows_disks: bool,
     has_quiet_no_ops: bool,
     is_terms_only: bool,
+    is_narrow: bool,
     crashes_server: bool,
     role: Role,
     name: Text,
@@ -60,7 +65,13 @@ struct RowProps {
 }
 
 /// Builds a server's row from the whole table's `props`.
-pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_columns: &[u64]) -> Part {
+pub(super) fn part(
+    props: &Props,
+    row: &LogRow,
+    server: &ServerView,
+    hidden_columns: &[u64],
+    labels: &Rc<ColumnLabels>,
+) -> Part {
     let (selected_server, selected_index) = match props.selection {
         Selection::Entry { server, index, .. } => (Some(server), Some(index)),
         // `marked` is the server that keyboard shortcuts act on.
@@ -70,6 +81,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
     let is_cut_off = server.note.is_none() && props.cut_off.contains(&row.server);
     let row_props = RowProps {
         row: row.clone(),
+        labels: Rc::clone(labels),
         snapshot_facts: row.snapshot_facts(props.layers),
         pointers: pointers_in_view(row, server, props),
         omissions: props.omissions,
@@ -77,6 +89,7 @@ pub(super) fn part(props: &Props, row: &LogRow, server: &ServerView, hidden_colu
         shows_disks: props.layers.has(Layer::Details),
         has_quiet_no_ops: props.has_quiet_no_ops,
         is_terms_only: props.is_terms_only,
+        is_narrow: props.is_narrow,
         crashes_server: props.crashes_servers,
         role: server.role,
         name: server.name.clone(),
@@ -143,7 +156,7 @@ fn view(props: &RowProps) -> Html {
             <td class="left-out"></td>
             <td class="filler"></td>
             // A click opens the server's details, which show the whole state machine.
-            <td class="state" onclick={on_select}>{ state::view(row, ui.locale) }</td>
+            <td class="state" onclick={on_select}>{ state::view(row, props.is_narrow, ui.locale) }</td>
         </tr>
     }
 }
@@ -308,16 +321,25 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let is_quiet = props.has_quiet_no_ops && &*entry.label == NO_OP_LABEL && !is_asked_for;
     let title = entry_tooltip(entry, index, differs, props);
     let tabindex = if is_tab_stop { "0" } else { "-1" };
-    html! {
-        <button {class} {tabindex} {title} onclick={on_click}>
-            if !is_quiet { { label::view(entry, locale) } }
-            if entry.is_copy && !props.is_terms_only {
-                <small>{ picture::retried().text(locale) }</small>
-            } else if term > 0 {
-                <small class="of-term">{ term }</small>
-            }
-        </button>
-    }
+    let two_lines = props
+        .labels
+        .two_line_view(entry, locale)
+        .filter(|_| !props.is_terms_only);
+    let content = two_lines.unwrap_or_else(|| {
+        html! {
+            <>
+                if !is_quiet { { props.labels.view(entry, locale) } }
+                if entry.is_copy && !props.is_terms_only {
+                    <small>{ picture::retried().text(locale) }</small>
+                } else if let Some(conditional) = entry.conditional.filter(|_| !props.is_terms_only) {
+                    <small>{ conditional.text().text(locale) }</small>
+                } else if term > 0 {
+                    <small class="of-term">{ term }</small>
+                }
+            </>
+        }
+    });
+    html! { <button {class} {tabindex} {title} onclick={on_click}>{ content }</button> }
 }
 
 /// Says in words what the entry's style shows, including whether it `differs` from the leader's entry at this index.

@@ -2,6 +2,7 @@
 
 use playground_session::layout;
 use playground_session::model::LogRow;
+use playground_session::model::label::Labels;
 use playground_text::{Locale, logs};
 use yew::prelude::*;
 
@@ -10,6 +11,8 @@ const PAIRS_MAX: usize = 4;
 const PAIRS_MAX_NARROW: usize = 1;
 /// The maximum total width of the pairs, in em.
 const PAIRS_EMS_MAX: f64 = 14.5;
+/// The width of one pair in a narrow table, which is enough for ten digits.
+const NARROW_PAIR_EMS_MAX: f64 = 7.0;
 /// The gap after each pair.
 const GAP_EMS: f64 = 0.8;
 /// The width of a count such as "+3".
@@ -23,7 +26,7 @@ struct Pair {
 }
 
 /// As many pairs as fit, followed by a count of the others.
-pub(super) fn view(row: &LogRow, locale: Locale) -> Html {
+pub(super) fn view(row: &LogRow, is_narrow: bool, locale: Locale) -> Html {
     if row.crashed {
         // A crash loses the state machine. The tooltip says how it will be rebuilt; index 0 means no snapshot.
         let after_restart = match row.snapshot_index {
@@ -45,12 +48,18 @@ pub(super) fn view(row: &LogRow, locale: Locale) -> Html {
         return html! { <span class="empty">{ logs::state_empty().text(locale) }</span> };
     }
 
-    // If not even one pair fits, the style sheet shortens the first.
     let fitting_count = (1..=PAIRS_MAX).rev().find(|&count| fits_column(&pairs, count));
     let shown = fitting_count.unwrap_or(1);
+    let ems_max = if is_narrow {
+        NARROW_PAIR_EMS_MAX
+    } else {
+        PAIRS_EMS_MAX - GAP_EMS - OMITTED_COUNT_EMS
+    };
+    let labels: Labels = pairs.iter().take(shown).map(|pair| pair.text.as_str().into()).collect();
+    let fitted = |pair: &Pair| labels.fit(&pair.text, |text| layout::ems(text) <= ems_max);
     html! {
-        <div class={classes!("pairs", fitting_count.is_none().then_some("long"))}>
-            { for pairs.iter().take(shown).map(|pair| pair_view(pair, locale)) }
+        <div class="pairs">
+            { for pairs.iter().take(shown).map(|pair| pair_view(pair, fitted(pair), locale)) }
             // The count is rendered for both a narrow and a wide table. The style sheet picks one.
             { omitted_count(&pairs, PAIRS_MAX_NARROW, "than-few") }
             { omitted_count(&pairs, shown, "than-many") }
@@ -77,7 +86,7 @@ fn fits_column(pairs: &[Pair], shown: usize) -> bool {
     widths.sum::<f64>() + count_ems <= PAIRS_EMS_MAX
 }
 
-fn pair_view(Pair { text, differs }: &Pair, locale: Locale) -> Html {
+fn pair_view(Pair { text, differs }: &Pair, fitted: String, locale: Locale) -> Html {
     let remark = differs.then(|| logs::value_differs().text(locale));
     let title = match &remark {
         Some(remark) => format!("{text}: {remark}"),
@@ -85,7 +94,7 @@ fn pair_view(Pair { text, differs }: &Pair, locale: Locale) -> Html {
     };
     html! {
         <span class={classes!("pair", differs.then_some("differs"))} {title}>
-            { text }
+            { fitted }
             if let Some(remark) = remark { <span class="unseen">{ " (" }{ remark }{ ")" }</span> }
         </span>
     }

@@ -76,19 +76,26 @@ fn client_button(client: &ClientView, area: Rect, props: &Props) -> Html {
 }
 
 /// A client's request or answer: `x=3 …` while it waits, then `✓ x=3` after a write or `x → 3` after a read.
-fn status_line(client: &ClientView) -> String {
+fn status_line(client: &ClientView, locale: Locale) -> String {
     match (&client.call, &client.answer) {
         (Some(call), _) => format!("{} …", call.label),
         (None, Some(AnswerView::Written(label))) => format!("✓ {label}"),
         (None, Some(AnswerView::NotWritten(label))) => format!("✗ {label}"),
-        (None, Some(AnswerView::Value { key, value })) => format!("{key} → {}", value.as_deref().unwrap_or("∅")),
+        (
+            None,
+            Some(AnswerView::Value {
+                key,
+                value: Some(value),
+            }),
+        ) => format!("{key} → {value}"),
+        (None, Some(AnswerView::Value { key, value: None })) => story::no_value(key).text(locale),
         (None, None) => String::new(),
     }
 }
 
 /// A client's full description, for screen readers.
 fn accessible_name(client: &ClientView, locale: Locale) -> String {
-    let status_line = status_line(client);
+    let status_line = status_line(client, locale);
     let owner = if client.is_own {
         ring::own_client()
     } else {

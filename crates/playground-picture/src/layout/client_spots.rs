@@ -26,6 +26,31 @@ impl Ring {
         }
     }
 
+    /// Widens each status line's box toward the width that long writes need, as far as the room beside it allows.
+    pub(super) fn widen_clients(&mut self) {
+        const STEP: f64 = 4.0;
+        let (_, full_height) = self.metrics().client;
+        let wanted = self.spec.client_ems * self.metrics().note.size();
+        for nth in 0..self.clients.len() {
+            // The box is taken out, so that it is not in its own way.
+            let mut spot = self.clients.remove(nth);
+            let room_min = self.distance_to_nearest_server(spot).min(OWN_ROOM_MIN * self.reach);
+            while spot.height == full_height && spot.width < wanted {
+                let width = spot.width + STEP;
+                let wider =
+                    [spot.left - STEP / 2.0, spot.left - STEP, spot.left].map(|left| Rect { left, width, ..spot });
+                let is_usable = |&spot: &Rect| {
+                    self.is_free_and_off_links(spot) && self.distance_to_nearest_server(spot) >= room_min
+                };
+                let Some(wider) = wider.into_iter().find(is_usable) else {
+                    break;
+                };
+                spot = wider;
+            }
+            self.clients.insert(nth, spot);
+        }
+    }
+
     /// Whether a client seems to belong to another server, or has no room for its messages.
     pub(super) fn has_stray_client(&self) -> bool {
         let mut seated = self.clients.iter().zip(&self.spec.client_servers);

@@ -35,6 +35,7 @@ pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> 
         card_width: detail.metrics().card_width,
         side_room: 0.0,
         bottom_room: 0.0,
+        link_share: 1.0,
         seats: Vec::new(),
         warning: None,
         zone_names: Vec::new(),

@@ -15,8 +15,11 @@ pub const SERVERS_MAX: usize = 9;
 pub const FOOTER_ROW: f64 = 18.0;
 /// The smallest font for a server's name.
 pub const NAME_FONT_MIN: Font = Font::bold(12.0);
-/// From this width on, even a compact ring has links that are long enough for labeled messages.
-const WIDE_ENOUGH_FOR_WORDS: f64 = 620.0;
+/// From this width on, even a compact ring has links that are long enough for labeled messages, and a
+/// tray has room for two values.
+const ARTICLE_WIDTH: f64 = 620.0;
+/// Rings of up to this many servers make room for an author's own names and values.
+pub(super) const SERVERS_WITH_VALUES: usize = 5;
 /// The free space along the edge of the picture.
 pub(super) const MARGIN: f64 = 4.0;
 
@@ -30,6 +33,8 @@ pub struct RingSpec {
     /// The number of further seats, for servers that join later.
     pub newcomers: usize,
     pub has_logs: bool,
+    /// Whether the logs have writes that need more room than `x=1`.
+    pub has_long_writes: bool,
     pub has_footer: bool,
     /// Whether the footer begins with a line for the voters or a warning.
     pub has_status: bool,
@@ -47,12 +52,19 @@ pub struct RingSpec {
     pub client_servers: Vec<(u64, u64)>,
     /// The number of automatic clients. They have the lowest numbers, but get the last places.
     pub automatic_clients: usize,
+    /// The width that the clients' status lines need for long writes, in multiples of the font size.
+    pub client_ems: f64,
     pub zones: Vec<ZoneSpec>,
 }
 
 impl RingSpec {
     pub(super) fn seats(&self) -> usize {
         self.servers + self.newcomers
+    }
+
+    /// Whether the area is at least as wide as an article's column.
+    pub fn is_wide(&self) -> bool {
+        self.width >= ARTICLE_WIDTH
     }
 
     /// Whether messages have text labels at this level of detail. Otherwise, most are drawn only as symbols.
@@ -62,7 +74,7 @@ impl RingSpec {
         }
         match self.seats() {
             ..=3 => detail >= Detail::Compact,
-            4 | 5 => detail == Detail::Full || (detail == Detail::Compact && self.width >= WIDE_ENOUGH_FOR_WORDS),
+            4 | 5 => detail == Detail::Full || (detail == Detail::Compact && self.is_wide()),
             _ => false,
         }
     }
@@ -95,6 +107,8 @@ pub struct Ring {
     pub(super) side_room: f64,
     /// The height that they leave free below them, for clients.
     pub(super) bottom_room: f64,
+    /// The share of the usual length that its links must have.
+    pub(super) link_share: f64,
     pub seats: Vec<Seat>,
     /// The lines for the voters and the key.
     pub footer: Option<Rect>,

@@ -13,7 +13,7 @@ use super::crowded::crowded_ring;
 use super::ellipse::seat_on_ellipse;
 use super::empty_ring::{ring_without_seats, seat_directions, seating_area};
 use super::placement::{CARD_GAP, Placement, Placements, lay_out_card};
-use super::ring::neighbors;
+use super::ring::{SERVERS_WITH_VALUES, neighbors};
 use super::{Card, Detail, Rect, Ring, RingSpec, SERVERS_MAX, Seat};
 
 /// The levels of detail, each with its largest and smallest scale. A smaller level is enlarged only until the next
@@ -40,6 +40,23 @@ const SIZES: [ScaleRange; 4] = [
         smallest: 0.5,
     },
 ];
+/// The sizes to try if the usual one has no room for values.
+const SIZES_FOR_VALUES: [ScaleRange; 2] = [
+    ScaleRange {
+        detail: Detail::Compact,
+        largest: 1.08,
+        smallest: 0.95,
+    },
+    ScaleRange {
+        detail: Detail::Small,
+        largest: 1.04,
+        smallest: 0.88,
+    },
+];
+/// The width of a card whose tray holds two values of seven digits and a narrow no-op.
+const TWO_VALUES_WIDTH: f64 = 146.0;
+/// For the sake of values, links can shrink to this share of their usual length.
+const SHORT_LINK_SHARE: f64 = 0.6;
 /// The ratio between one scale and the previous one.
 const SCALE_STEP: f64 = 0.96;
 /// The ring's greatest width relative to its height.
@@ -76,9 +93,11 @@ impl ScaleRange {
 
 impl Ring {
     pub fn new(spec: RingSpec) -> Ring {
-        let mut ring = largest_that_fits(spec);
+        let ring = largest_that_fits(spec);
+        let mut ring = with_room_for_values(&ring).unwrap_or(ring);
         ring.place_expected_clients();
         let mut ring = with_room_for_clients(&ring).unwrap_or(ring);
+        ring.widen_clients();
         ring.place_surroundings();
         ring
     }
@@ -108,6 +127,34 @@ fn largest_that_fits(spec: RingSpec) -> Ring {
     crowded_ring(spec)
 }
 
+/// Gives up some of the links' length and some scale, if the usual ring has no room for an author's values. Long names
+/// take that room too.
+fn with_room_for_values(ring: &Ring) -> Option<Ring> {
+    let spec = &ring.spec;
+    let has_own_data = spec.has_long_writes || spec.name_width > 0.0;
+    if !has_own_data || !spec.has_logs || spec.seats() > SERVERS_WITH_VALUES {
+        return None;
+    }
+    let is_too_narrow = spec.has_long_writes && spec.is_wide() && ring.card_width < TWO_VALUES_WIDTH;
+    if ring.detail > Detail::Mini && !is_too_narrow {
+        return None;
+    }
+    let mut sizes = SIZES_FOR_VALUES
+        .iter()
+        .flat_map(|range| range.scales().map(|scale| (range.detail, scale)));
+    sizes.find_map(|(detail, scale)| {
+        find_best_seating(Ring {
+            card_width: if spec.is_wide() {
+                TWO_VALUES_WIDTH
+            } else {
+                detail.metrics().card_width
+            },
+            link_share: if detail == Detail::Small { SHORT_LINK_SHARE } else { 1.0 },
+            ..ring_without_seats(spec.clone(), detail, scale)
+        })
+    })
+}
+
 /// Gives up some of the ring's width, height or scale, if that lets every client sit near its server.
 fn with_room_for_clients(ring: &Ring) -> Option<Ring> {
     if ring.spec.client_servers.is_empty() || !ring.has_stray_client() {
@@ -135,6 +182,7 @@ fn first_with_room(ring: &Ring, rooms: &[(f64, f64)]) -> Option<Ring> {
         for &(side_room, bottom_room) in rooms {
             let empty_ring = Ring {
                 card_width: ring.card_width,
+                link_share: ring.link_share,
                 side_room,
                 bottom_room,
                 ..ring_without_seats(ring.spec.clone(), ring.detail, scale)
@@ -271,7 +319,7 @@ fn link_length_min(ring: &Ring) -> f64 {
     if ring.detail < Detail::Full {
         factor *= ring.scale.max(1.0).powi(2);
     }
-    factor * ring.metrics().path_min
+    ring.link_share * factor * ring.metrics().path_min
 }
 
 /// Whether every card is inside `room` and clear of the other cards, the servers and the links between neighbors.

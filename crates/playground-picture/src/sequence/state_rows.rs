@@ -7,6 +7,7 @@
 //! Most texts come in several *wordings*, from long to short, so that the table can use one that fits. `trace::name`
 //! wraps a string that needs no translation.
 
+use playground_model::label::Conditional;
 use playground_model::sequence::{Item, Standing};
 use playground_model::states::{Count, ServerState, States};
 use playground_model::{
@@ -338,7 +339,7 @@ fn entry_wordings(entry: &EntryView, is_retry: bool, layers: Layers) -> Vec<Text
         (None, "") => return terms,
         (None, NO_OP_LABEL) => words::no_op(),
         (None, label) if is_retry => words::retried(label),
-        (None, label) => trace::name(label),
+        (None, label) => Conditional::added_to(entry.conditional, trace::name(label)),
     };
     with_terms(name, if layers.has(Layer::Terms) { terms } else { Vec::new() })
 }

@@ -11,6 +11,7 @@
 //! for the ring gets these tables, because its captions speak of logs and roles. A script with `show: sequence` has to
 //! ask for them, so that its live figure fits in the room of its image.
 
+use playground_model::label::Labels;
 use playground_model::{Actor, EntryState, Role};
 use playground_text::{Text, picture, sequence as words};
 
@@ -60,8 +61,13 @@ impl Canvas<'_> {
         let top = self.next_row_top();
         let mut y = top + PADDING + TOP_INSET;
         let mut content = self.draw_title_and_key(title, rows, &mut y);
+        let cells = rows.iter().flat_map(|row| &row.cells);
+        let entries = cells.filter(|(_, cell)| matches!(cell.kind, CellKind::Entry { .. }));
+        let labels: Labels = entries
+            .filter_map(|(_, cell)| Some(self.subject.localize(cell.wordings.last()?).into()))
+            .collect();
         for row in rows {
-            content.extend(self.draw_state_row(row, &mut y));
+            content.extend(self.draw_state_row(row, &labels, &mut y));
         }
 
         // The frame's height is known only now, but its shapes go first, so that they are behind the content.
@@ -158,7 +164,7 @@ impl Canvas<'_> {
     }
 
     /// Moves `y` down past the row.
-    fn draw_state_row(&self, row: &StateRow, y: &mut f64) -> Vec<Shape> {
+    fn draw_state_row(&self, row: &StateRow, labels: &Labels, y: &mut f64) -> Vec<Shape> {
         let width = self.cell_width();
         let mut shapes = Vec::new();
         if let Some(title) = &row.title {
@@ -166,7 +172,11 @@ impl Canvas<'_> {
         }
 
         // All cells are as tall as the one with the most text.
-        let lines: Vec<_> = row.cells.iter().map(|(_, cell)| self.cell_lines(cell, width)).collect();
+        let lines: Vec<_> = row
+            .cells
+            .iter()
+            .map(|(_, cell)| self.cell_lines(cell, labels, width))
+            .collect();
         let heights = lines
             .iter()
             .map(|(lines, font)| lines.len() as f64 * line_height(*font) + TEXT_PADDING_Y);
@@ -249,7 +259,7 @@ impl Canvas<'_> {
     }
 
     /// A cell's lines and font. An entry is wrapped only if even its shortest wording does not fit.
-    fn cell_lines(&self, cell: &Cell, width: f64) -> (Vec<String>, Font) {
+    fn cell_lines(&self, cell: &Cell, labels: &Labels, width: f64) -> (Vec<String>, Font) {
         let wordings: Vec<String> = cell.wordings.iter().map(|text| self.subject.localize(text)).collect();
         let is_leader = matches!(cell.kind, CellKind::Role(standing) if standing.role == Role::Leader);
         let font = if width < NARROW_CELL_WIDTH { SMALL_FONT } else { FONT }.with_weight(is_leader);
@@ -257,7 +267,8 @@ impl Canvas<'_> {
             CellKind::Entry { .. } | CellKind::Snapshot => {
                 let fitting = wordings.iter().find(|text| font.width(text) <= width - PADDING);
                 let shortest = &wordings[wordings.len() - 1];
-                wrap_lines(fitting.unwrap_or(shortest), font, width - PADDING, BOXED_LINES_MAX)
+                let fits = |text: &str| font.wrapped(text, width - PADDING).len() <= BOXED_LINES_MAX;
+                font.wrapped(&labels.fit(fitting.unwrap_or(shortest), fits), width - PADDING)
             }
             CellKind::Voter(_) => Vec::new(),
             // A role has no box, so it can use the gap between cells.

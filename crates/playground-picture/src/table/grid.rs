@@ -6,6 +6,8 @@
 //! All columns are equally wide. If the logs don't fit, the table shows their ends, unless an earlier index is
 //! highlighted.
 
+use playground_model::label::Labels;
+use playground_model::table::write_labels;
 use playground_model::{Scene, Target};
 
 use super::{CELL_HEIGHT, GAP, MARGIN, NAME_ROOM, Row, entry_view};
@@ -19,6 +21,8 @@ pub(super) const COLUMN_MAX: f64 = 176.0;
 const ROOMY_COLUMN: f64 = 64.0;
 /// If the logs don't fit with their whole labels, the columns shrink as far as this.
 const SHORTENED_COLUMN: f64 = 110.0;
+/// Enough for a value of ten digits.
+const VALUE_COLUMN: f64 = 78.0;
 /// The least and the greatest width of a column that shows only terms.
 const TERM_COLUMN_MIN: f64 = 25.0;
 const TERM_COLUMN_MAX: f64 = 38.0;
@@ -33,6 +37,8 @@ pub(super) struct Grid {
     pub(super) column_width: f64,
     /// The index in each column, ascending.
     pub(super) indexes: Vec<u64>,
+    /// The writes in those columns.
+    pub(super) labels: Labels,
 }
 
 impl Grid {
@@ -80,13 +86,18 @@ impl Picture {
         };
 
         let width_to_fit_all = (width / last.max(1) as f64).floor();
-        let column_width = self.grid_column_width(scene, rows, width_to_fit_all);
+        // The last column may hold only a pointer, so a narrow table needs two.
+        let column_width = self
+            .grid_column_width(scene, rows, width_to_fit_all)
+            .min(VALUE_COLUMN.max(width / 2.0).floor());
         let count = ((width / column_width) as usize).max(1);
+        let indexes = self.grid_indexes(scene, last, count);
         Grid {
             left,
             cell_height: rows.first().map_or(CELL_HEIGHT, |row| row.cell_height),
             column_width,
-            indexes: self.grid_indexes(scene, last, count),
+            labels: write_labels(&scene.logs, &indexes),
+            indexes,
         }
     }
 
@@ -104,7 +115,7 @@ impl Picture {
         for Row { log, .. } in rows {
             let latest = (log.first_index..=log.last_index()).rev().take(MEASURED_ENTRIES);
             for entry in latest.filter_map(|index| entry_view(log, index)) {
-                let (chip_width, _) = self.table_chip(scene, &entry, width_max).size();
+                let (chip_width, _) = self.table_chip(scene, &entry, &Labels::default(), f64::INFINITY).size();
                 width = width.max(chip_width + GAP + LABEL_PADDING);
             }
         }

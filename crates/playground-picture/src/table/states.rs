@@ -1,5 +1,6 @@
 //! The log table's last column, which lists the values in each server's state machine.
 
+use playground_model::label::Labels;
 use playground_model::{LogRow, Scene};
 use playground_text::logs;
 
@@ -88,9 +89,10 @@ impl Picture {
     fn state_machine_cell(&self, log: &LogRow) -> Vec<CellText> {
         let mut shown = Vec::new();
         let mut used_width = 0.0;
+        let labels: Labels = log.values().map(|value| self.localize(&value.text).into()).collect();
         let mut values = log.values().peekable();
         while let Some(value) = values.peek() {
-            let text = FONT.shortened(&self.localize(&value.text), VALUE_WIDTH_MAX);
+            let text = labels.fit(&self.localize(&value.text), |text| FONT.width(text) <= VALUE_WIDTH_MAX);
             used_width += FONT.width(&text) + VALUE_GAP;
             if used_width > STATE_WIDTH_MAX {
                 break;

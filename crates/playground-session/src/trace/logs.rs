@@ -3,15 +3,12 @@
 use std::rc::Rc;
 
 use playground_model::{LogEntries, LogEntry, LogRow, RecordedLog};
-use playground_picture::layout::shortened;
 use playground_text::Arg;
-use raft_trace_check::{Entry, EntryId, History, Log, Server, State};
+use raft_trace_check::{EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::authority;
 
-/// Longer labels are shortened. The tooltip shows the full content.
-const LABEL_EMS_MAX: f64 = 8.0;
 /// How many entries at the end of each log are compared with the leader's.
 const COMPARED_ENTRIES: u64 = 2_000;
 
@@ -77,11 +74,6 @@ impl SharedLogs {
     }
 }
 
-/// An entry's label, which is empty if the trace does not report the entry's content.
-pub(super) fn entry_label(entry: &Entry) -> Rc<str> {
-    shortened(&entry.value, LABEL_EMS_MAX).into()
-}
-
 /// The indexes at which the leader has a different entry, among the last [`COMPARED_ENTRIES`] that both logs have.
 fn differing_indexes(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
@@ -104,10 +96,11 @@ impl RecordedLog for TraceEntries {
         Some(LogEntry {
             change: None,
             term: entry.term.unwrap_or(0),
-            label: entry_label(entry),
+            label: Rc::from(&*entry.value),
             committed: index <= self.commit,
             durable: true,
             is_copy: false,
+            conditional: None,
         })
     }
 

@@ -99,17 +99,24 @@ fn a_no_op_has_its_label_only_where_it_matters() {
     let about_no_ops = library(Lang::En).find("no-op-per-term").unwrap();
     assert!(!about_no_ops.presentation.layers.unwrap().has(Layer::QuietNoOps));
 
-    for layers in ["", "layers: terms logs\n", "layers: all\n"] {
+    for (layers, caption, has_labels) in [
+        ("", "Done.", false),
+        ("", "S1 has appended a no-op.", true),
+        ("", "S1 追加了一个空条目。", true),
+        ("layers: -quiet-no-ops\n", "Done.", true),
+        ("layers: terms logs\n", "Done.", true),
+        ("layers: all\n", "Done.", true),
+    ] {
         let example = Rc::new(
             played(&format!(
-                "title: Test\nversion: 2\nleader: S1\n{layers}at 1 ms: say: Done."
+                "title: Test\nversion: 2\nleader: S1\n{layers}at 1 ms: say: {caption}"
             ))
             .example,
         );
         let mut session = Session::new(1);
         session.update(Action::OpenExample { example, stop: 0 });
         session.update(Action::GoToStop(0));
-        assert!(labels(&mut session) >= 5, "{layers}");
+        assert_eq!(labels(&mut session) >= 5, has_labels, "{layers}{caption}");
     }
 }
 

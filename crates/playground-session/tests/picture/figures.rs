@@ -438,11 +438,11 @@ when S3 leads: write x=2 by c2 to S3
 +200 ms: say: Both lead.";
 
 #[test]
-fn a_ring_without_no_ops_numbers_its_entries() {
+fn a_ring_without_no_ops_shows_only_the_writes() {
     let shown = poster_texts(&with_heading(TWO_LEADERS, "hide", "no-ops"), &Look::default());
     let count = |text: &str| shown.iter().filter(|word| *word == text).count();
     assert_eq!(count("no-op"), 0, "{shown:?}");
-    assert_eq!([count("1"), count("3")], [0, 5], "{shown:?}");
+    assert_eq!([count("T1"), count("T2"), count("3")], [2, 3, 0], "{shown:?}");
     assert_eq!([count("x=1"), count("x=2")], [2, 3]);
 }
 
@@ -523,14 +523,18 @@ fn replacing_a_header_line_keeps_its_comment() {
 }
 
 #[test]
-fn a_no_op_that_has_replaced_a_write_keeps_its_column() {
+fn a_write_that_a_hidden_no_op_replaces_is_seen_to_go() {
     let script =
         format!("{TWO_LEADERS}\n    heal everything\nwhen S1 removed 1 entry\nwhen S2 removed 1 entry: say: Gone.");
     let mut clip = clip_of(&with_heading(&script, "hide", "no-ops"));
     let shown = texts(&clip.poster(Some(1), &Look::default()));
     let count = |text: &str| shown.iter().filter(|word| *word == text).count();
-    assert_eq!([count("1"), count("3")], [0, 5], "{shown:?}");
-    assert!(count("2") >= 5, "{shown:?}");
+    assert_eq!(
+        [count("x=2"), count("T2"), count("x=1 overwritten")],
+        [5, 5, 2],
+        "{shown:?}"
+    );
+    assert!(count("x=1") > 0, "{shown:?}");
 }
 
 #[test]

@@ -28,7 +28,7 @@ const SIZES: [(f64, f64); 8] = [
     (312.0, 260.0),
 ];
 /// The ring's area in a 1366x650 window, in a 680-pixel column and in a 390x664 window.
-const LAPTOP: (f64, f64) = (838.0, 453.0);
+pub(super) const LAPTOP: (f64, f64) = (838.0, 453.0);
 pub(super) const ARTICLE: (f64, f64) = (670.0, 344.0);
 pub(super) const PHONE: (f64, f64) = (382.0, 316.0);
 
@@ -48,7 +48,7 @@ fn spec((width, height): (f64, f64), servers: usize) -> RingSpec {
 }
 
 /// Describes each label that leaves the frame or overlaps another label.
-fn collisions(svg: &Element) -> Vec<String> {
+pub(super) fn collisions(svg: &Element) -> Vec<String> {
     let labels: Vec<Word> = words(svg);
     let mut found = Vec::new();
     for (nth, label) in labels.iter().enumerate() {

@@ -5,6 +5,7 @@ mod content;
 mod figures;
 mod invitation;
 mod key;
+mod labels;
 pub(crate) mod layout;
 mod table;
 

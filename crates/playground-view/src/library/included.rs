@@ -13,7 +13,7 @@ use playground_model::library::Library;
 use playground_model::rules::rule_texts;
 use playground_model::sequence_options::SequenceOptions;
 use playground_model::{Cast, Layer, Layers};
-use playground_text::{Lang, Translation, controls, examples as words};
+use playground_text::{Lang, Translation, examples as words};
 use raft_core::Rule;
 use raft_scenario::included::{CHAPTERS, Included, SYNONYMS};
 use raft_scenario::{Play, Scenario};
@@ -21,6 +21,7 @@ use raft_sim::{Code, Moment, Timeline};
 
 use super::{blank_stop, plot_start, to_example, to_sequence_options};
 use crate::cast::cast;
+use crate::looks::mentions_no_ops;
 use crate::outcomes::{Endings, HistoryEnd, Outcomes, outcomes};
 
 /// All examples in a language.
@@ -136,7 +137,7 @@ fn example_per_language(included: &Included) -> ExamplePerLanguage {
         _ => None,
     };
     let mut examples = Lang::ALL.map(|lang| history.to_example(&scenario, lang));
-    let is_about_no_ops = mentions_no_ops(&examples[Lang::En.index()]);
+    let is_about_no_ops = mentions_no_ops(&scenario);
     for (example, lang) in examples.iter_mut().zip(Lang::ALL) {
         example.id = included.name.into();
         if !is_about_no_ops {
@@ -148,17 +149,6 @@ fn example_per_language(included: &Included) -> ExamplePerLanguage {
         }
     }
     examples
-}
-
-/// Whether a caption or a line has the word that the reader would look for in the logs.
-fn mentions_no_ops(example: &Example) -> bool {
-    let word = controls::no_op().text(Lang::En);
-    let lines = example.stops.iter().flat_map(|stop| &stop.outline.narration);
-    let captions = example.stops.iter().map(|stop| &stop.text);
-    lines
-        .map(|line| &line.text)
-        .chain(captions)
-        .any(|text| text.contains(&word))
 }
 
 struct PlayedScenario {

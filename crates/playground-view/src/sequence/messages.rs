@@ -6,6 +6,7 @@
 //! Besides servers and clients, a diagram can show the *operator*: the person who asks a server to change the members
 //! or to transfer leadership.
 
+use playground_model::label::Conditional;
 use playground_model::sequence::Content;
 use playground_model::{MessageKind, label};
 use playground_text::{Text, messages, sequence as words, story, trace};
@@ -118,7 +119,7 @@ pub(super) fn command(request: Text) -> Content {
 pub(super) fn request(operation: &Operation, is_retry: bool) -> Content {
     let label = label::operation(operation);
     let request = match operation {
-        Operation::Write(_) => words::write(&label),
+        Operation::Write(write) => Conditional::added_to(Conditional::of_write(write), words::write(&label)),
         Operation::Read {
             mode: ReadMode::Local, ..
         } => words::read_locally(&label),
@@ -243,7 +244,14 @@ fn name_entry(world: &World, index: u64, entry: &Entry<kv::Command>) -> Text {
         Payload::NoOp => words::no_op(),
         // The example gives its logs as terms without commands, like most of the paper's figures.
         Payload::Command(_) if shows_only_terms(world) => words::entry(index),
-        Payload::Command(_) => trace::name(&label::entry(entry)),
+        Payload::Command(_) => {
+            // The client's request has given the condition already.
+            let has_failed = world.failed_writes().contains(Index(index), entry.term);
+            Conditional::added_to(
+                has_failed.then_some(Conditional::Failed),
+                trace::name(&label::entry(entry)),
+            )
+        }
         Payload::Configuration(_) => words::in_quotes(member_change(world, Index(index), entry).text()),
     }
 }

@@ -191,6 +191,9 @@ impl World {
                     if let Some(value) = running.state.get(key) {
                         self.latest_values.insert(key.clone(), value.clone());
                     }
+                    if outcome == Some(Outcome::Done(kv::Answer::NotAsExpected)) {
+                        self.failed_writes.add(index, entry.term);
+                    }
                 }
                 Payload::NoOp => (),
             }

@@ -3,7 +3,7 @@
 use raft_core::{Configuration, Entry, Index, Node, NodeId, Role, Term};
 
 use super::World;
-use crate::{ClientId, EventId, Operation, Properties, Serial, Server, kv};
+use crate::{ClientId, EventId, FailedWrites, Operation, Properties, Serial, Server, kv};
 
 impl World {
     /// Whether an event violated a property.
@@ -12,6 +12,12 @@ impl World {
         let properties = self.properties().into_iter();
         let mut violations = properties.flat_map(Properties::violations);
         violations.any(|violation| violation.event == id)
+    }
+
+    /// The entries whose conditional write was applied without effect.
+    #[must_use]
+    pub fn failed_writes(&self) -> &FailedWrites {
+        &self.failed_writes
     }
 
     /// An entry in a server's log; `None` if the server is down.

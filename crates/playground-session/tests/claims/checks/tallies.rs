@@ -31,6 +31,7 @@ pub(super) const PICTURE: Table = &[
     ("saving_entry", saving_entry),
     ("own_copy_does_not_count", own_copy_does_not_count),
     ("committed", committed),
+    ("had_no_effect", had_no_effect),
     ("committed_with", committed_with),
     ("old_term", old_term),
     ("written", written),
@@ -156,6 +157,11 @@ fn committed(oracle: &Oracle, claim: &Claim) -> Conditions {
     let has_committed_something = oracle.now.commit_index(server).0 > 0;
     let is_committed_if_write = !is_write || first.is_some_and(|first| first.index <= oracle.now.commit_index(server));
     vec![has_committed_something, is_committed_if_write]
+}
+
+/// "x=1→2 had no effect"
+fn had_no_effect(oracle: &Oracle, claim: &Claim) -> Conditions {
+    vec![oracle.now.has_failed(claim.word("entry"))]
 }
 
 /// "x=1 committed: 3 copies". The leader counts only the servers that have acknowledged its commit index.

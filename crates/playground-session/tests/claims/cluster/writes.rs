@@ -1,6 +1,7 @@
 //! Facts about the clients' writes. A write is identified by its label on the page, such as `x=1`, so no two writes in
 //! a history may have the same label.
 
+use raft_core::session::Outcome;
 use raft_core::{Index, Log, NodeId, Payload, Position};
 use raft_sim::{Call, Client, ClientId, Operation, Packet, kv};
 
@@ -49,6 +50,18 @@ impl Cluster {
             let _ = store.apply(self.world.rules(), command);
         }
         None
+    }
+
+    /// Whether a write's condition is false when the committed log is applied from the start.
+    pub(crate) fn has_failed(&self, write: &str) -> bool {
+        let mut store = kv::Store::default();
+        self.committed().iter_from(Index(1)).any(|(_, entry)| {
+            let Payload::Command(command) = &entry.payload else {
+                return false;
+            };
+            let outcome = store.apply(self.world.rules(), command);
+            is_labeled(&command.write, write) && outcome == Outcome::Done(kv::Answer::NotAsExpected)
+        })
     }
 
     /// Whether a request with this write is in flight to the server `to`.
