@@ -90,7 +90,7 @@ test("a failed command explains why", async ({ page }) => {
   const playground = await openArticle(page);
   for (const [words, problem] of [
     ["--explode", t("problems.bad_command", "--explode", ANY)],
-    ["--crash=9", t("problems.bad_command", "--crash=9", ANY)],
+    ["--crash=9", t("problems.bad_server", "9", ANY)],
     ["--crash", t("problems.bad_command", "--crash", ANY)],
     ["--seek=soon --isolate-leader", t("problems.bad_at", ANY)],
     ["--crash=1,2,3,4,5 --crash-leader", t("problems.no_leader")],

@@ -65,6 +65,7 @@ export class Figure {
   /** Opens the scenario or the example at a step, if there is one. */
   open(step: string): void;
   seek(time: string): void;
+  highlight(targets: string): void;
   poster(): [svg: string, alternative: string];
   strip(watcher: Watcher): Promise<[svg: string, alternative: string]>;
   /** The whole script, or only the way to the step with this index, for an animation. The caller frees it. */
@@ -135,7 +136,7 @@ export class Playground {
   /** Returns whether the value is valid. */
   change(name: string, value: string): boolean;
   /** Shows an error and sends the `error` notice. An empty `kind` clears the error. */
-  report(kind: "" | "command" | "rule" | "no-leader" | "not-loaded" | "png", detail: string): void;
+  report(kind: "" | "command" | "rule" | "server" | "step" | "no-leader" | "not-loaded" | "png", detail: string): void;
   /** Shows why the requested file could not be loaded. */
   notOpened(why: string): void;
   /** Asks for a `rendered` notice once the effects of all earlier calls are in the document. */

@@ -23,7 +23,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   /** The URL of a scenario on the same origin. */
   get src(): string | null;
   set src(url: string | null | undefined);
-  /** What to highlight, such as `S1, index 2, S3 index 4`. */
+  /** What to highlight, such as `S1, index 2, S3 index 4`. A server can also go by its name. */
   get highlight(): string | null;
   set highlight(targets: string | null | undefined);
   /** The ID of an example to open, such as `split-vote`. Setting the same ID again restarts the example. */
@@ -103,7 +103,7 @@ export interface RaftPlaygroundElement extends HTMLElement {
   write(key: string, value: string): boolean;
   /** Turns one of Raft's rules on or off for all servers. Throws a `RangeError` if there is no such rule. */
   setRule(id: Rule, on: boolean): void;
-  /** Runs one or more commands, such as `--crash-leader` or `--heal --write=x=1`. Waits for `ready` first. */
+  /** Runs one or more commands, such as `--step=3` or `--heal --write=x=1`. Waits for `ready` first. */
   command(words: string): Promise<void>;
 
   /** Checks whether a scenario condition, such as `two servers lead`, is true at the current moment. Waits for `ready` first. */

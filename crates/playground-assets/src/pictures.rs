@@ -20,7 +20,7 @@ use playground_session::picture::svg::Colors;
 use playground_session::picture::{Arrangement, Still, rules_still};
 use playground_session::session::{Action, Player, Session, Wait};
 use playground_session::view::ScenarioRun;
-use playground_text::Lang;
+use playground_text::{Lang, ServerNames};
 
 use markup::Figure;
 
@@ -97,7 +97,7 @@ fn check_choices(figure: &Figure, session: &Session, lang: Lang) -> Result<(), S
 fn highlight(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Highlight, String> {
     let commands = commands.unwrap_or_default().split("--");
     let last = commands.filter_map(|command| command.strip_prefix("highlight=")).last();
-    Highlight::parse(last.unwrap_or(&figure.highlight)).map_err(|why| why.text(lang))
+    Highlight::parse(last.unwrap_or(&figure.highlight), ServerNames::default()).map_err(|why| why.text(lang))
 }
 
 /// Readers press command buttons in any order, so each one must restart the figure and run to its end.
@@ -153,7 +153,9 @@ fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<u64, 
         Some(("skip-to", goal)) => session.skip_to(goal).map_err(|why| why.text(lang))?,
 
         // These leave the session as it is. A highlight is only validated here.
-        Some(("highlight", targets)) => drop(Highlight::parse(targets).map_err(|why| why.text(lang))?),
+        Some(("highlight", targets)) => {
+            Highlight::parse(targets, ServerNames::default()).map_err(|why| why.text(lang))?;
+        }
         None if matches!(command, "" | "reset") => {}
         _ => return Err(format!("only the browser knows the command `--{command}`")),
     }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Text, problems};
+use playground_text::{ServerNames, Text, problems};
 
 /// Something in the picture that can be highlighted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,12 +24,13 @@ pub enum Target {
 pub struct Highlight(Rc<[Target]>);
 
 impl Highlight {
-    /// Parses a list such as `S1, index 2, S3 index 4`. An empty text and `none` highlight nothing.
-    pub fn parse(text: &str) -> Result<Highlight, Text> {
+    /// Parses a list such as `S1, index 2, db-3 index 4`. An empty text and `none` highlight nothing.
+    pub fn parse(text: &str, names: ServerNames) -> Result<Highlight, Text> {
+        let sample = || format!("{}, index 2, {} index 4", names.of(1), names.of(3));
         let items = text.split([',', '，', '、']).map(str::trim);
         let items = items.filter(|item| !item.is_empty() && !item.eq_ignore_ascii_case("none"));
         items
-            .map(|item| Target::parse(item).ok_or_else(|| problems::bad_highlight(item, "S1, index 2, S3 index 4")))
+            .map(|item| Target::parse(item, names).ok_or_else(|| problems::bad_highlight(item, &sample())))
             .collect()
     }
 
@@ -63,24 +64,39 @@ impl FromIterator<Target> for Highlight {
 }
 
 impl Target {
-    /// Parses one item in any letter case: `S1`, `C2`, `index 3` or `S1 index 3`. Numbers start at 1.
-    fn parse(item: &str) -> Option<Target> {
-        // Scenarios call an index an entry, as in `look at entry 2`.
-        let item = item.to_lowercase().replace("entry", "index");
-        let number = |text: &str| text.trim().parse().ok().filter(|&number: &u64| number > 0);
-        let server = |text: &str| number(text.strip_prefix('s')?);
-        Some(match item.split_once("index") {
-            Some(("", index)) => Target::Index(number(index)?),
-            Some((name, index)) => Target::Entry {
-                server: server(name)?,
-                index: number(index)?,
-            },
-            None => match item.strip_prefix('c') {
-                Some(client) => Target::Client(number(client)?),
-                None => Target::Server(server(&item)?),
-            },
-        })
+    /// Parses one item in any letter case: `S1`, `C2`, `index 3` or `S1 index 3`. A server's name can replace `S1`.
+    fn parse(item: &str, names: ServerNames) -> Option<Target> {
+        let item = item.to_lowercase();
+        let server = |text: &str| {
+            let named = names.given().iter().position(|name| name.to_lowercase() == text.trim());
+            named.map(|nth| nth as u64 + 1).or_else(|| number_after("s", text))
+        };
+        let entry = || {
+            let (owner, index) = split_index(&item)?;
+            if owner.is_empty() {
+                return Some(Target::Index(index));
+            }
+            server(owner).map(|server| Target::Entry { server, index })
+        };
+        entry()
+            .or_else(|| number_after("c", &item).map(Target::Client))
+            .or_else(|| server(&item).map(Target::Server))
     }
+}
+
+/// Splits `db-1 index 3` into what comes before the index, and the index. A name can contain the keyword too.
+fn split_index(item: &str) -> Option<(&str, u64)> {
+    // Scenarios call an index an entry, as in `look at entry 2`.
+    ["index", "entry"].into_iter().find_map(|keyword| {
+        let (owner, index) = item.split_at(item.rfind(keyword)?);
+        Some((owner, number_after(keyword, index)?))
+    })
+}
+
+/// The number in a text such as `s2` or `index 2`. Numbers start at 1.
+fn number_after(prefix: &str, text: &str) -> Option<u64> {
+    let number = text.strip_prefix(prefix)?.trim().parse().ok()?;
+    (number > 0).then_some(number)
 }
 
 #[cfg(test)]
@@ -91,7 +107,7 @@ mod tests {
 
     #[test]
     fn a_list_names_servers_clients_indexes_and_entries() {
-        let highlight = Highlight::parse(" S1,index 2，s3 Entry 4, C2,").unwrap();
+        let highlight = Highlight::parse(" S1,index 2，s3 Entry 4, C2,", ServerNames::default()).unwrap();
         let entry = Target::Entry { server: 3, index: 4 };
         let expected = [Target::Server(1), Target::Index(2), entry, Target::Client(2)];
         assert!(highlight.targets().eq(expected));
@@ -101,13 +117,41 @@ mod tests {
         assert!(highlight.covers(3, 4));
         assert!(!highlight.covers(1, 4));
 
-        assert_eq!(Highlight::parse("none"), Ok(Highlight::default()));
+        assert_eq!(
+            Highlight::parse("none", ServerNames::default()),
+            Ok(Highlight::default())
+        );
+    }
+
+    #[test]
+    fn a_server_goes_by_its_name_or_its_number() {
+        let given = [
+            "db-1",
+            "rabbit@host-1",
+            "10.0.0.1",
+            "北京",
+            "Cache",
+            "index-1",
+            "sentry",
+            "east 2",
+        ];
+        let names = ServerNames::new(&given);
+        for (server, name) in (1..).zip(given) {
+            let text = format!("{name}, {} index 4, {name} entry 5, S{server}", name.to_uppercase());
+            let entry = |index| Target::Entry { server, index };
+            let expected = [Target::Server(server), entry(4), entry(5), Target::Server(server)];
+            assert_eq!(Highlight::parse(&text, names), Ok(expected.into_iter().collect()));
+        }
+
+        let problem = Highlight::parse("db-2", names).unwrap_err().text(Lang::En);
+        assert!(problem.ends_with("db-1, index 2, 10.0.0.1 index 4"), "{problem}");
     }
 
     #[test]
     fn an_error_quotes_the_item_that_is_wrong() {
         for item in ["S0", "2", "index", "index -1", "C1 index 2", "S1 S2", "领导者"] {
-            let problem = Highlight::parse(&format!("S1, {item}")).unwrap_err().text(Lang::En);
+            let parsed = Highlight::parse(&format!("S1, {item}"), ServerNames::default());
+            let problem = parsed.unwrap_err().text(Lang::En);
             assert!(problem.starts_with(&format!("“{item}”")), "{problem}");
         }
     }

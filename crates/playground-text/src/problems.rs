@@ -59,6 +59,10 @@ crate::texts! {
         "“{given}”不是有效的时刻：应写成 520 ms、1.5 s，或 520000（微秒）。";
     bad_command(given: &str, valid: &str) = "The command “{given}” is unknown or has an invalid value. Valid commands: {valid}",
         "没有“{given}”这条命令，或者它的参数不对。可以这样写：{valid}";
+    bad_server(given: &str, names: &str) = "There is no server “{given}”. The servers are: {names}",
+        "没有“{given}”这个节点。现有的节点是：{names}";
+    no_steps(given: &str) = "There is no step “{given}”: only an example or a scenario has steps.",
+        "没有第“{given}”步：只有示例和脚本才分步骤。";
     bad_phrase(given: &str, why: crate::Text) = "“{given}” cannot be run: {why}", "无法执行“{given}”：{why}";
     not_in_a_trace(given: &str) = "“{given}” only works on a cluster, not on a trace.", "“{given}”只能用于集群，不能用于事件记录。";
     no_leader = "There is no leader, and none will be elected within 3 seconds. Restart servers or heal the network first.",

@@ -46,8 +46,8 @@ export const ATTRIBUTES = {
   speed: { property: "speed", ...APPEARANCE },
   show: { property: "show", ...APPEARANCE },
   layers: { property: "layers", ...APPEARANCE },
-  names: { property: "names", ...APPEARANCE },
-  highlight: { property: "highlight", ...APPEARANCE },
+  names: { property: "names", ...APPEARANCE, onChange: changeNames },
+  highlight: { property: "highlight", ...APPEARANCE, onChange: changeHighlight },
   theme: { property: "theme", ...APPEARANCE, onChange: updateTheme },
   // No `property`, because every HTML element already has `lang`.
   lang: { ...APPEARANCE, onChange: changeLanguage },
@@ -99,6 +99,27 @@ function changeServers(instance) {
 /** @param {Lifecycle} instance */
 function reopen(instance) {
   instance.whenReady(() => instance.element.reset());
+}
+
+/** @type {Handler} */
+function changeNames(instance, name, value) {
+  passValue(instance, name, value);
+  if (instance.element.hasAttribute("highlight")) updateHighlight(instance);
+}
+
+/** @param {Lifecycle} instance */
+function changeHighlight(instance) {
+  // Clear any complaint about the previous value.
+  instance.playground?.report("", "");
+  updateHighlight(instance);
+}
+
+/** @param {Lifecycle} instance */
+function updateHighlight(instance) {
+  instance.whenReady(() => {
+    // Content that is still loading will get the highlight once its servers' names are known.
+    if (!instance.opener.isLoading) instance.opener.applyHighlight();
+  });
 }
 
 /** @type {Handler} */

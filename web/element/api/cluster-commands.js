@@ -8,6 +8,7 @@ import { RULES } from "./rules.js";
 // How long a command waits for a leader, and how often it checks, in simulated microseconds.
 const ELECTION_US_MAX = 3_000_000;
 const LEADER_CHECK_US = 20_000;
+const COMMA = /[,，、]/;
 
 /**
  * Each command's function. A second parameter means that the command needs a value, which is the text after its `=`.
@@ -18,7 +19,7 @@ export const CLUSTER_COMMANDS = {
   restart: (element, servers) => parseServers(element, servers).forEach((server) => element.restart(server)),
   "crash-leader": async (element) => element.crash(await seekToLeader(element)),
   "restart-all": (element) => allServers(element).forEach((server) => element.restart(server)),
-  partition: (element, groups) => element.partition(groups.split("/").map((group) => parseServers(element, group))),
+  partition: (element, groups) => element.partition(parseGroups(element, groups)),
   async "isolate-leader"(element) {
     const isolated = await seekToLeader(element);
     // A server that is in no group can reach nobody.
@@ -35,11 +36,16 @@ export const CLUSTER_COMMANDS = {
 
 export class NoLeader extends Error {}
 
-export class NoRule extends RangeError {
-  /** @param {string} id */
-  constructor(id) {
-    super(`There is no rule "${id}".`);
-    this.id = id;
+/** A command refers to something that does not exist. */
+export class NotFound extends RangeError {
+  /**
+   * @param {"rule" | "server" | "step"} kind
+   * @param {string} given
+   */
+  constructor(kind, given) {
+    super(`There is no ${kind} "${given}".`);
+    this.kind = kind;
+    this.given = given;
   }
 }
 
@@ -51,16 +57,44 @@ export const waitForEvents = () => new Promise((done) => setTimeout(done));
  * @param {string} list For example, `1,2`, `S1,S2` or `infra1`.
  */
 function parseServers(element, list) {
-  return list.split(",").map((word) => parseServer(element, word.trim()));
+  return list.split(COMMA).map((word) => parseServer(element, word.trim()));
+}
+
+/**
+ * @param {Element} element
+ * @param {string} text For example, `1,2/3`. A name can contain a slash too, as in `eu/a,eu/b/us/a`.
+ */
+function parseGroups(element, text) {
+  /** @type {number[][]} */
+  const groups = [[]];
+  for (const item of text.split(COMMA)) {
+    const parts = item.split("/");
+    while (parts.length > 0) {
+      // The longest name wins.
+      let count = parts.length;
+      while (count > 1 && !findServer(element, parts.slice(0, count).join("/").trim())) count--;
+      groups.at(-1)?.push(parseServer(element, parts.splice(0, count).join("/").trim()));
+      if (parts.length > 0) groups.push([]);
+    }
+  }
+  return groups;
+}
+
+/** @type {(element: Element, word: string) => number} */
+function parseServer(element, word) {
+  const server = findServer(element, word);
+  if (!server) throw new NotFound("server", word);
+  return server.id;
 }
 
 /**
  * @param {Element} element
  * @param {string} word A server's name, or its number with or without an `S`.
  */
-function parseServer(element, word) {
-  const named = element[SUMMARY]().servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
-  return named?.id ?? Number(word.replace(/^s/i, ""));
+function findServer(element, word) {
+  const { servers } = element[SUMMARY]();
+  const named = servers.find(({ name }) => name.toLowerCase() === word.toLowerCase());
+  return named ?? servers.find(({ id }) => id === Number(word.replace(/^s/i, "")));
 }
 
 /** @param {Element} element */
@@ -73,7 +107,7 @@ const allServers = (element) => element[SUMMARY]().servers.map(({ id }) => id);
 function parseRules(list) {
   const ids = list.split(",").map((id) => id.trim());
   const unknown = ids.find((id) => !RULES.includes(id));
-  if (unknown !== undefined) throw new NoRule(unknown);
+  if (unknown !== undefined) throw new NotFound("rule", unknown);
   return ids;
 }
 

@@ -11,15 +11,19 @@
 // `opener` loads examples. `ask` passes an instruction or a condition in the scenario language to the program.
 //
 // `CONTROL_COMMANDS` and `CLUSTER_COMMANDS` map each command's name to its function. `parseCommand` counts the
-// function's parameters: a command needs a value exactly if its function has a second parameter.
+// function's parameters: a command takes a value exactly if its function has a second parameter.
 
-import { CLUSTER_COMMANDS, NoLeader, NoRule, waitForEvents } from "./cluster-commands.js";
+import { CLUSTER_COMMANDS, NoLeader, NotFound, waitForEvents } from "./cluster-commands.js";
 import { BadPhrase, ask, playUntil } from "./phrases.js";
 
 /** @typedef {import("../lifecycle.js").Lifecycle} Lifecycle */
 
 // The next command follows these without a pause, because an animation frame in between would advance time.
 const IMMEDIATE_COMMANDS = ["do", "speed", "highlight"];
+// These also work without their value.
+const OPTIONAL_VALUE = ["step"];
+// A command whose value is in the scenario language, and so far ends inside quotes.
+const OPEN_QUOTE = /^--(do|until|skip-to)=([^"]*"[^"]*")*[^"]*"[^"]*$/;
 
 /**
  * Commands that control playback or choose what is shown. They return false after a failure that the playground has
@@ -29,7 +33,7 @@ const IMMEDIATE_COMMANDS = ["do", "speed", "highlight"];
 const CONTROL_COMMANDS = {
   play: ({ element }) => element.play(),
   pause: ({ element }) => element.pause(),
-  step: ({ element }) => element.step(),
+  step: (instance, number) => (number ? goToStep(instance, number) : instance.element.step()),
   seek: ({ playground }, time) => playground?.change("at", time),
   speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
   highlight: ({ playground }, targets) => playground?.change("highlight", targets),
@@ -129,7 +133,25 @@ export const replacesContent = (commandLine) => /^\s*--(reset|example)\b/.test(c
  * A value can contain spaces, so this splits only before the next `--name`.
  * @param {string} commandLine
  */
-const splitCommands = (commandLine) => commandLine.trim().split(/\s*(?=--[a-z])/);
+function splitCommands(commandLine) {
+  const [first, ...pieces] = commandLine.trim().split(/(?=--[a-z])/);
+  const commands = [first];
+  for (const piece of pieces) {
+    const last = commands.length - 1;
+    if (continuesValue(commands[last], piece)) commands[last] += piece;
+    else commands.push(piece);
+  }
+  return commands.map((command) => command.trimEnd());
+}
+
+/**
+ * Whether a piece that looks like a command is data, as in `--write=mode=--fast`. After a space, it is a typo instead.
+ * @type {(command: string, piece: string) => boolean}
+ */
+function continuesValue(command, piece) {
+  const isInWord = command.includes("=") && command === command.trimEnd();
+  return OPEN_QUOTE.test(command) || (isInWord && !parseCommand(piece.trimEnd()));
+}
 
 /**
  * Whether commands begin with instructions that lead straight to an `--until`, which then shows them one by one.
@@ -147,8 +169,24 @@ function opensPassage(commands) {
 function parseCommand(command) {
   const [, name = "", value] = /^--([a-z-]+)(?:=(.+))?$/.exec(command) ?? [];
   const table = [CONTROL_COMMANDS, CLUSTER_COMMANDS].find((commands) => Object.hasOwn(commands, name));
-  const needsValue = table?.[name].length === 2;
-  return table && needsValue === Boolean(value) ? { name, value } : undefined;
+  const takesValue = table?.[name].length === 2;
+  const isComplete = takesValue === Boolean(value) || OPTIONAL_VALUE.includes(name);
+  return table && isComplete ? { name, value } : undefined;
+}
+
+/**
+ * Goes to a caption of the author's example or scenario, and first reopens that if the reader has left it.
+ * @param {Lifecycle} instance
+ * @param {string} number
+ */
+function goToStep({ element, opener, playground }, number) {
+  const go = () => {
+    if (!playground?.summary().example) throw new NotFound("step", number);
+    return playground.change("step", number);
+  };
+  if (!opener.hasLeftExample) return go();
+  element.reset();
+  return waitUntilOpened(opener).then((hasOpened) => hasOpened && go());
 }
 
 /**
@@ -181,6 +219,6 @@ async function waitUntilOpened(opener) {
 function showFailure({ playground }, command, reason) {
   const isAborted = reason instanceof DOMException && reason.name === "AbortError";
   if (isAborted || reason instanceof BadPhrase) return;
-  if (reason instanceof NoRule) playground?.report("rule", reason.id);
+  if (reason instanceof NotFound) playground?.report(reason.kind, reason.given);
   else playground?.report(reason instanceof NoLeader ? "no-leader" : "command", command);
 }

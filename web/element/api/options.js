@@ -35,9 +35,11 @@ export function readOptions(element, seed) {
   for (const name of attributesWith("isOption")) override(name, element.getAttribute(name));
 
   // The `state` attribute can hold a whole link. Pass on only its code, or nothing if an example is to be opened.
-  const { code, example } = requestedContent(element);
+  const { code, example, trace, src, scenario } = requestedContent(element);
   if (example) delete options.state;
   override("state", code);
+  // Such content can bring the names that the highlight uses, so the opener applies it later.
+  if (example || trace || src || scenario) delete options.highlight;
 
   if (fullPage) {
     // Only the full page reads its URL and local storage; an embed never does.

@@ -70,6 +70,8 @@ export class Opener {
   #trace;
   // Whether the link to the latest recording asks for the failure table.
   #opensTable = false;
+  // Whether the attribute `highlight` waits for the author's content. It may not suit what a reader opens later.
+  #isHighlightDue = false;
   /** @type {{ src: string, text: Promise<string> } | undefined} */
   #scriptDownload;
   // The number of the latest request to open something.
@@ -114,6 +116,7 @@ export class Opener {
   openInitialContent() {
     const { element, detachedState, isPage } = this.#instance;
     this.#requested = JSON.stringify(requestedContent(element));
+    this.#isHighlightDue = element.hasAttribute("highlight") && !this.#instance.options().highlight;
 
     // An element that was removed from the page and put back reopens what it showed before.
     if (detachedState) {
@@ -137,7 +140,9 @@ export class Opener {
     const { element } = this.#instance;
     this.cancel();
     if (!element.hasAttribute("autoplay")) playground.pause();
-    playground.change("highlight", element.getAttribute("highlight") ?? "");
+    // The old errors don't apply to the new cluster.
+    playground.report("", "");
+    this.#isHighlightDue = true;
     this.#opensTable = false;
 
     this.resetOutcome = new Promise((resolve) => (this.#resolveReset = resolve));
@@ -154,14 +159,32 @@ export class Opener {
    * @param {import("../web.js").Playground} playground
    * @param {ReturnType<typeof requestedContent>} wanted
    */
-  #reopen(playground, { trace, example, src, scenario }) {
+  #reopen(playground, wanted) {
+    const { trace } = wanted;
     if (trace) {
       const isOpen = this.#trace?.source === trace && this.#trace.hasOpened;
       return isOpen && playground.reopenTrace() ? "trace" : undefined;
     }
-    const isLatestScenario = this.#scenario?.source === (src || scenario);
-    const target = example ?? (isLatestScenario ? this.#scenario?.target : undefined);
+    const target = this.#knownTarget(wanted);
     return target && playground.reopenExample(target) ? "example" : undefined;
+  }
+
+  /**
+   * How the playground knows the wanted example or scenario. Undefined for a scenario other than the latest.
+   * @param {ReturnType<typeof requestedContent>} wanted
+   */
+  #knownTarget({ example, src, scenario }) {
+    const isLatestScenario = this.#scenario?.source === (src || scenario);
+    return example ?? (isLatestScenario ? this.#scenario?.target : undefined);
+  }
+
+  /** Whether the attributes ask for an example or a scenario that is not open, as after the reader has closed it. */
+  get hasLeftExample() {
+    const { element, playground } = this.#instance;
+    const wanted = requestedContent(element);
+    if (wanted.trace || !(wanted.example || wanted.src || wanted.scenario)) return false;
+    const open = playground?.summary().example;
+    return !open || open.id !== this.#knownTarget(wanted)?.id;
   }
 
   /**
@@ -188,6 +211,7 @@ export class Opener {
   /** Stops waiting for whatever is still loading. Unlike `cancel`, it does not tell the playground to stop. */
   abandon() {
     this.#latestRequest++;
+    this.#isHighlightDue = false;
     this.#resolveReset?.("abandoned");
     this.#resolveReset = undefined;
     for (const { onDropped } of this.#waitingCalls.splice(0)) onDropped();
@@ -247,6 +271,7 @@ export class Opener {
     if (kind) this.#instance.shadow.setUnopened(false);
     if (kind === "trace") this.#startTrace();
     if (kind === "recording") this.#openLinkedTable();
+    if (kind && this.#isHighlightDue) this.applyHighlight();
 
     // Only content that `reset` asked for starts at the position in the attributes.
     const resolveReset = this.#resolveReset;
@@ -263,6 +288,13 @@ export class Opener {
         this.#instance.dispatch("error", { message: /** @type {Error} */ (reason).message });
       }
     }
+  }
+
+  /** Applies the attribute `highlight`, which can use the names of the open content. */
+  applyHighlight() {
+    const { element, playground } = this.#instance;
+    this.#isHighlightDue = false;
+    playground?.change("highlight", element.getAttribute("highlight") ?? "");
   }
 
   /** Applies the attributes `speed` and `autoplay` to a trace that has just opened. */

@@ -87,6 +87,7 @@ async function loadPainter(instance) {
       else if (file.text) figure.play(file.text, false);
       figure.open(step);
       if (at) figure.seek(String(at));
+      figure.highlight(element.getAttribute("highlight") ?? "");
       return figure.sheet();
     } finally {
       // The figure lives in WebAssembly memory.

@@ -30,13 +30,14 @@ impl App {
     /// Applies a changed attribute, after clearing the error messages that the change makes obsolete.
     pub(super) fn on_attribute(&mut self, ctx: &Context<App>, change: AttributeChange) {
         // A message about content that failed to open outlasts changes to the presentation. The script also sets the
-        // theme and the time as soon as the playground appears, which must not clear the errors found at startup.
+        // theme, the highlight and the time as soon as the playground appears, which must not clear the errors found
+        // at startup.
         let shows_opening_problems = self.alerts.problems == self.alerts.opening_problems;
         let keeps_problems = match change {
-            AttributeChange::Theme(_) => true,
+            AttributeChange::Theme(_) | AttributeChange::Highlight(_) => true,
             AttributeChange::Moved => shows_opening_problems || self.alerts.problems == ctx.props().options.problems,
-            // The script sends these whenever it starts a new cluster, to which the old errors do not apply.
-            AttributeChange::Applied | AttributeChange::Highlight(_) => false,
+            // The script sends this whenever it starts a new cluster, to which the old errors do not apply.
+            AttributeChange::Applied => false,
             _ => shows_opening_problems,
         };
         if !keeps_problems {

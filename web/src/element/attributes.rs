@@ -55,6 +55,11 @@ impl Playground {
             self.with_app(|app| app.names.set(names));
             return Ok(Some(AttributeChange::Applied));
         }
+        if name == "highlight" {
+            let names = self.with_app(|app| app.read(|_, _, locale| locale.names));
+            let highlight = Highlight::parse(value, names.unwrap_or_default())?;
+            return Ok(Some(AttributeChange::Highlight(highlight)));
+        }
         parse_appearance(name, value)
     }
 
@@ -127,7 +132,6 @@ fn parse_appearance(name: &str, value: &str) -> Result<Option<AttributeChange>, 
     let change = match name {
         "show" => AttributeChange::Show(options::parse_override(value, PartSet::parse)?),
         "layers" => AttributeChange::Layers(options::parse_override(value, Layers::parse)?),
-        "highlight" => AttributeChange::Highlight(Highlight::parse(value)?),
         "readonly" => AttributeChange::Readonly(value == "true"),
         "theme" => AttributeChange::Theme(options::parse_theme(value)?),
         "lang" if let Some(lang) = Lang::from_tag(value) => AttributeChange::Lang(lang),

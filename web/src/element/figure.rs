@@ -12,7 +12,7 @@ use std::rc::Rc;
 use playground_session::clip::{Clip, Look, SECONDS_MAX, STILLS_MAX};
 use playground_session::model::example::Example;
 use playground_session::model::library::Library;
-use playground_session::model::{Layers, PartSet};
+use playground_session::model::{Highlight, Layers, PartSet};
 use playground_session::palette::Theme;
 use playground_session::picture::Arrangement;
 use playground_session::picture::poster::PHONE_DIAGRAM_WIDTH;
@@ -231,6 +231,11 @@ impl Figure {
         let us = options::parse_time(time).map_err(|why| self.error(&why))?;
         self.session.update(Action::SeekTo { us });
         Ok(())
+    }
+
+    /// Highlights these targets, which can use the open scenario's names. An invalid list highlights nothing.
+    pub fn highlight(&mut self, targets: &str) {
+        self.options.highlight = Highlight::parse(targets, self.locale().names).unwrap_or_default();
     }
 
     /// The current step as the text of an SVG file, and its alt text.

@@ -228,6 +228,8 @@ impl Playground {
         self.send(Msg::AttributeChanged(match kind {
             "command" => AttributeChange::Problem(problems::bad_command(detail, SAMPLE_COMMANDS)),
             "rule" => AttributeChange::Problem(problems::bad_rule(detail)),
+            "server" => AttributeChange::Problem(problems::bad_server(detail, &self.server_list())),
+            "step" => AttributeChange::Problem(problems::no_steps(detail)),
             "no-leader" => AttributeChange::Problem(problems::no_leader()),
             "not-loaded" => AttributeChange::Problem(problems::tool_not_loaded()),
             "png" => AttributeChange::Problem(problems::no_png(detail)),
@@ -277,6 +279,17 @@ impl Playground {
         let is_seek = matches!(action, Action::SeekTo { .. });
         self.with_app(|app| app.act_for_script(action));
         self.send(if is_seek { Msg::TimeMoved } else { Msg::Refresh });
+    }
+
+    /// The names of the cluster's servers, separated by commas.
+    fn server_list(&self) -> String {
+        let list = |app: &App| {
+            app.read(|_, scene, locale| {
+                let names: Vec<_> = scene.servers.iter().map(|server| server.name.text(locale)).collect();
+                names.join(", ")
+            })
+        };
+        self.with_app(list).unwrap_or_default()
     }
 
     fn localize(&self, text: &Text) -> String {

@@ -100,7 +100,7 @@ impl Attributes<'_> {
             names: or_default(parse_names(&text("names")), &mut problems),
             ..Presentation::default()
         };
-        let highlight = or_default(Highlight::parse(&text("highlight")), &mut problems);
+        let highlight = or_default(Highlight::parse(&text("highlight"), presentation.names), &mut problems);
 
         Options {
             state: self.text("state").map(|code| code.trim().into()),
