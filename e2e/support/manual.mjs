@@ -49,8 +49,8 @@ const [script, commands, markdown] = snippetsOf(LEADING_RECIPE, 3);
 export { markdown, script };
 
 export const COMMANDS_RECIPE = "Add command buttons and links";
-/** A Markdown link that crashes the leader in the main recipe's figure. */
-export const [, commandLink] = snippetsOf(COMMANDS_RECIPE, 2);
+/** Two Markdown links that crash the leader in the main recipe's figure: by their fragment, and by their title. */
+export const [, commandLink, titledLink] = snippetsOf(COMMANDS_RECIPE, 3);
 
 /** The main recipe's commands, with the folders that the manual's table lists for a site generator such as Hugo. */
 export function commandsFor(generator) {

@@ -47,6 +47,15 @@ async function exerciseApp(page, address) {
   assert.equal(await playground.evaluate(async (element) => (await element.ready).snapshot().traceHash), hash);
 }
 
+/** Angular's `<base href="/">` makes a fragment on any other page lead to the home page. */
+async function followLinkUnderBase(page, address) {
+  await page.goto(address);
+  await page.getByRole("link", { name: "The third step" }).click();
+  await page.locator("#one .live").waitFor();
+  await page.waitForFunction(() => document.querySelector("#one").snapshot().example.step === 3);
+  assert.equal(page.url(), address);
+}
+
 for (const name of readdirSync(apps).filter(isChosen)) {
   test(`the package runs in ${name}`, async (context) => {
     const project = new Project(context, join(apps, name));
@@ -57,7 +66,9 @@ for (const name of readdirSync(apps).filter(isChosen)) {
     for (const variant of VARIANTS[name] ?? [[]]) {
       npm(project.folder, "run", "build", "--", ...variant);
       const page = await project.newPage();
-      await exerciseApp(page, `${await project.serve("out")}/`);
+      const origin = await project.serve("out");
+      await exerciseApp(page, `${origin}/`);
+      if (name === "angular") await followLinkUnderBase(page, `${origin}/index.html`);
       if (HYDRATED.includes(name)) await page.locator(".raft-figure .caption").waitFor();
       assert.deepEqual(page.problems, []);
       await page.close();

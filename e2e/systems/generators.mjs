@@ -5,10 +5,13 @@
 // - `page`: the file into which the test inserts the figure.
 // - `figures`: the folder for the figure's script, if that cannot be beside the page. The recipe then has a second
 //   snippet, with the Markdown for the image.
+// - `link`: the Markdown link that sends a command, if the usual one does not survive.
 // - `mdxPage`: the file that gets the manual's snippet for MDX, at the URL `element/`.
 // - `settings`: configuration files. The last gets the recipe's snippet; the first gets the site's origin, if needed.
 // - `build`, `output`: the build command, and the folder that it writes.
 // - `storage`: the `localStorage` items that select the site's dark theme.
+
+import { titledLink } from "../support/manual.mjs";
 
 const python = (command) =>
   `python3 -m venv .venv && .venv/bin/pip install --quiet -r requirements.txt && .venv/bin/${command}`;
@@ -59,6 +62,15 @@ export const GENERATORS = [
     name: "vitepress",
     heading: "VitePress",
     page: "docs/guide/learner.md",
+    settings: ["docs/.vitepress/config.mjs"],
+    build: "npx --no-install vitepress build docs",
+    output: "docs/.vitepress/dist",
+  },
+  {
+    name: "vitepress-2",
+    heading: "VitePress",
+    page: "docs/guide/learner.md",
+    link: titledLink,
     settings: ["docs/.vitepress/config.mjs"],
     build: "npx --no-install vitepress build docs",
     output: "docs/.vitepress/dist",

@@ -146,13 +146,13 @@ async function checkFigureSurvivesNavigation(page, { link, figure, caption }) {
 }
 
 const chosenGenerators = GENERATORS.filter(({ name }) => isChosen(name));
-for (const { name, heading, page, figures, mdxPage, settings, build, output, storage } of chosenGenerators) {
-  test(`the recipe works in ${heading}`, async (context) => {
+for (const { name, heading, page, figures, link, mdxPage, settings, build, output, storage } of chosenGenerators) {
+  test(`the recipe works in ${name}`, async (context) => {
     const project = new Project(context, skeletonFolder(name));
     const origin = await project.serve("served");
     const [snippet, image = markdown] = snippetsOf(heading, figures ? 2 : 1);
     project.write(join(figures ?? dirname(page), "learner.raft"), script);
-    fillPlaceholder(project, page, "THE_IMAGE", `${image}\n${commandLink}`);
+    fillPlaceholder(project, page, "THE_IMAGE", `${image}\n${link ?? commandLink}`);
     if (mdxPage) project.write(mdxPage, snippetsOf("MDX", 1)[0]);
     fillPlaceholder(project, settings.at(-1), "THE_SNIPPET", snippet);
     fillPlaceholder(project, settings[0], "THE_ORIGIN", origin);

@@ -42,7 +42,7 @@ const RECIPES = {
     assert.deepEqual(await page.locator("#below").boundingBox(), before);
   },
 
-  // `generators.test.mjs` runs the second snippet, which is Markdown.
+  // `generators.test.mjs` runs the other snippets, which are Markdown.
   [COMMANDS_RECIPE]: async ([html], { open }) => {
     const page = await open(SCRIPT_TAG + html);
     await page.getByRole("button", { name: "Crash the leader" }).click();
@@ -96,13 +96,13 @@ const RECIPES = {
 };
 
 /** Every other heading has one snippet. */
-const SNIPPET_COUNTS = { "Use an iframe": 2, [COMMANDS_RECIPE]: 2 };
+const SNIPPET_COUNTS = { "Use an iframe": 2, [COMMANDS_RECIPE]: 3 };
 
 if (isChosen("recipes")) {
   test("a test runs every snippet", () => {
     const generators = [...GENERATORS.map(({ heading }) => heading), "MDX", "rustdoc", "docs.rs"];
     const elsewhere = [LEADING_RECIPE, INSTALLATION, ...generators];
-    assert.deepEqual(Object.keys(snippets).sort(), [...elsewhere, ...Object.keys(RECIPES)].sort());
+    assert.deepEqual(Object.keys(snippets).sort(), [...new Set(elsewhere), ...Object.keys(RECIPES)].sort());
   });
 
   for (const [heading, run] of Object.entries(RECIPES)) {

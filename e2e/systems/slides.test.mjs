@@ -18,7 +18,7 @@ at 0 ms: write x=1 by c1 to S1
 when x=1 is committed: say: The write is committed.
 `;
 
-/** `hashes` are the URL fragments of the last two slides. */
+/** `hashes` are the URL fragments of the last two slides. A deck `hasLinks` if its router rewrites command links. */
 const TOOLS = [
   { name: "reveal", copy: "raft-playground", output: ".", hashes: ["#/1", "#/2"] },
   {
@@ -27,6 +27,7 @@ const TOOLS = [
     build: "npx --no-install slidev build",
     output: "dist",
     hashes: ["#/2", "#/3"],
+    hasLinks: true,
   },
   {
     name: "marp",
@@ -77,13 +78,28 @@ async function giveTalk(page, origin, [figureSlide, lastSlide]) {
   await pressFor("PageDown", lastSlide);
 }
 
-for (const { name, copy, build = "", output, hashes } of TOOLS.filter(({ name }) => isChosen(name))) {
+async function followLinks(page, origin, [figureSlide]) {
+  const figure = page.locator("raft-playground").first();
+  await page.goto("about:blank");
+  await page.goto(`${origin}/${figureSlide}`);
+  await page.getByRole("link", { name: "Commit it" }).click();
+  await figure.locator(".caption > .now", { hasText: "is committed" }).waitFor();
+  await page.getByRole("link", { name: "set a key" }).click();
+  await page.waitForFunction(
+    (element) => element.snapshot().servers[0].state["/config/replicas"] === "3",
+    await figure.elementHandle(),
+  );
+}
+
+for (const { name, copy, build = "", output, hashes, hasLinks } of TOOLS.filter(({ name }) => isChosen(name))) {
   test(`a remote gets through a figure in ${name}`, async (context) => {
     const project = new Project(context, fileURLToPath(new URL(`slides/${name}`, import.meta.url)));
     project.write("talk.raft", SCRIPT);
     project.shell(`npx --no-install raft-playground render .\nnpx --no-install raft-playground copy ${copy}\n${build}`);
     const page = await project.newPage({ viewport: { width: 1366, height: 768 } });
-    await giveTalk(page, await project.serve(output), hashes);
+    const origin = await project.serve(output);
+    await giveTalk(page, origin, hashes);
+    if (hasLinks) await followLinks(page, origin, hashes);
     assert.deepEqual(page.problems, []);
   });
 }

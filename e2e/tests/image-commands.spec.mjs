@@ -165,6 +165,60 @@ for (const [download, image] of [
   });
 }
 
+test("a link's title can hold its name and its commands @firefox", async ({ page }) => {
+  await openArticle(
+    page,
+    `<a href="#a" title="a--crash=1">Short</a> <a href="#" title="a --do=crash S2 --crash=3">Spaced</a>
+    <a href="#other" title="a--the sequel">Heading</a> <a href="docs.html/b" title="a--crash=4">Away</a>
+    <p>${IMAGE}</p><h2 id="other">Other</h2>`,
+  );
+  await expectCrashed(page, []);
+  for (const name of ["Short", "Spaced"]) await click(page, name);
+  await expectCrashed(page, [1, 2, 3]);
+  await expect(page).toHaveURL(/docs\.html$/);
+  await click(page, "Heading");
+  await expect(page).toHaveURL(/#other$/);
+  await page.route("**/docs.html/b", (route) => route.fulfill({ contentType: "text/html", body: "Elsewhere" }));
+  await click(page, "Away");
+  await expect(page.getByText("Elsewhere")).toBeVisible();
+});
+
+test("of two links with one fragment, the one that was clicked before the script came runs @firefox", async ({
+  page,
+}) => {
+  const links = '<a href="#a" title="a--crash=1">First</a> <a href="#a" title="a--crash=2">Second</a>';
+  await serveArticle(page, `${links}<p>${IMAGE}</p>`);
+  const release = await holdRequests(page, "**/raft-playground.js");
+  await page.goto("docs.html", { waitUntil: "commit" });
+  await click(page, "Second");
+  release();
+  await expectCrashed(page, [2]);
+});
+
+for (const file of ["a.raft.svg", "61d0.raft.svg"]) {
+  test(`under <base>, a link to ${file} stays on its page, even before the file has been read`, async ({ page }) => {
+    await serveArticle(page, `<base href="/">${LINK}<p><img src="${file}"></p>`);
+    const release = await holdRequests(page, `**/${file}`);
+    await visit(page);
+    await click(page);
+    release();
+    await expectCrashed(page, [1]);
+    await expect(page).toHaveURL(/docs\.html$/);
+  });
+}
+
+test("a link works behind the current route of a router in hash mode", async ({ page }) => {
+  const links = '<a href="#/3#a--crash=1">Here</a> <a href="#/4#a--crash=2">There</a>';
+  await serveArticle(page, `${links}<p>${IMAGE}</p>`);
+  await visit(page, "#/3?clicks=1");
+  await click(page, "Here");
+  await expectCrashed(page, [1]);
+  await expect(page).toHaveURL(/clicks=1$/);
+  await click(page, "There");
+  await expect(page).toHaveURL(/#\/4#/);
+  await expectCrashed(page, [1]);
+});
+
 test("a URL that ends in a command runs nothing", async ({ page }) => {
   await serveArticle(page, `${LINK}<a href="#a--crash=2">Other</a><p>${IMAGE}</p>`);
   await visit(page, "#a--crash-leader");

@@ -1,5 +1,7 @@
 // Handles the page's buttons and links that name a playground and a command, such as `<button commandfor="one"
 // command="--heal">` and `<a href="#one--heal">`. The name is a playground's ID, or any name of a live image.
+//
+// Some site generators rewrite every fragment, so a link's title can hold the name and the commands instead.
 
 import { beginsWithCommand } from "./commands.js";
 import { percentDecode } from "../opening/link-parser.js";
@@ -9,6 +11,8 @@ const INVOKERS = "button[command], a[href]";
 const HEADINGS = "h1, h2, h3, h4, h5, h6";
 // A page's own widgets may have these commands too.
 const COMMON_COMMAND = /^--(play|pause|step|reset)$/;
+// The route of a router in hash mode, with any query and the next `#`. Captures the route's path.
+const HASH_ROUTE = /^#(\/[^?#]*)[^#]*#?/;
 
 /** @typedef {{ element: Element, run(words: string): Promise<unknown> }} Target `run` also scrolls to the element. */
 /** @typedef {(element: Element) => { command(words: string): Promise<unknown> } | undefined} PlaygroundOf */
@@ -66,6 +70,8 @@ export function listenToInvokers(playgroundOf, images) {
       // Some routers ignore `defaultPrevented`.
       if (invoker instanceof HTMLAnchorElement) event.stopImmediatePropagation();
     } else {
+      // Under `<base>`, the browser would leave the page before the images have been read.
+      if (images && leavesPageByAccident(invoker)) event.preventDefault();
       runLater(invoker);
     }
   }
@@ -83,7 +89,16 @@ function linkFollowedEarlier() {
   if (!location.hash) return undefined;
   const [arrival] = performance.getEntriesByType("navigation");
   if (!arrival || arrival.name === location.href) return undefined;
-  return [...document.links].find(({ href }) => href === location.href);
+  const links = [...document.links].filter(({ href }) => href === location.href);
+  // Links that differ only in their titles can be told apart by the focus.
+  const areAlike = links.every(({ title }) => title === links[0].title);
+  return areAlike ? links[0] : links.find((link) => link === document.activeElement);
+}
+
+/** @param {Element} invoker */
+function leavesPageByAccident(invoker) {
+  const leadsAway = invoker instanceof HTMLAnchorElement && !leadsToThisPage(invoker);
+  return leadsAway && requestsOf(invoker).some(({ words }) => beginsWithCommand(words));
 }
 
 /** @type {(invoker: Element, id: string, playgroundOf: PlaygroundOf) => Target | undefined} */
@@ -125,15 +140,31 @@ function requestOfButton(button) {
 }
 
 /** @type {(link: HTMLAnchorElement) => Request[]} */
-function requestsOfLink({ hash, host, pathname }) {
-  if (host !== location.host || pathname !== location.pathname) return [];
-  const text = percentDecode(hash.slice(1));
+function requestsOfLink(link) {
+  // `<base>` makes even a bare fragment lead to another page.
+  if (!link.getAttribute("href")?.startsWith("#") && !leadsToThisPage(link)) return [];
+  const fragment = percentDecode(fragmentIn(link.hash));
   // The heading "Terms & votes" may have the ID `terms--votes`.
-  const rival = document.getElementById(text);
-  // The name itself can contain `--`, so the longest comes first: for `#a--b--heal`, prefer `a--b` to `a`.
-  return [...text.matchAll(/(?=--)/g)]
-    .map(({ index }) => ({ name: text.slice(0, index), words: text.slice(index), rival }))
-    .reverse();
+  const rival = document.getElementById(fragment);
+  return [fragment, link.title].flatMap((text) =>
+    // The name itself can contain `--`, so the longest comes first: for `#a--b--heal`, prefer `a--b` to `a`.
+    [...text.matchAll(/(?=--)/g)]
+      .map(({ index }) => ({ name: text.slice(0, index).trimEnd(), words: text.slice(index), rival }))
+      .reverse(),
+  );
+}
+
+/** @param {HTMLAnchorElement} link */
+const leadsToThisPage = ({ host, pathname }) => host === location.host && pathname === location.pathname;
+
+/**
+ * The fragment that the author wrote. A router in hash mode puts its route in front, as in `#/3#one--heal`.
+ * @param {string} hash
+ */
+function fragmentIn(hash) {
+  const [prefix, route] = HASH_ROUTE.exec(hash) ?? [];
+  const isCurrentRoute = prefix && route === HASH_ROUTE.exec(location.hash)?.[1];
+  return hash.slice(isCurrentRoute ? prefix.length : 1);
 }
 
 /** @param {Request} request A button's. */

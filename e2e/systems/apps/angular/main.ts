@@ -8,6 +8,7 @@ import { bootstrapApplication } from "@angular/platform-browser";
   schemas: [CUSTOM_ELEMENTS_SCHEMA],
   template: `
     <p><button commandfor="one" command="--crash-leader">Crash the leader</button></p>
+    <p><a href="#one--step=3">The third step</a></p>
     <raft-playground id="one" example="split-vote">Two candidates share the votes.</raft-playground>
   `,
 })

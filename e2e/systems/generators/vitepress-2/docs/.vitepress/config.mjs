@@ -1,0 +1,6 @@
+export default {
+  title: "A manual",
+  base: "/project/",
+  appearance: "dark",
+  // THE_SNIPPET
+};
