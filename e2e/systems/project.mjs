@@ -12,6 +12,7 @@ import { INSTALLATION, snippetsOf } from "../support/manual.mjs";
 import { chromium as settings } from "../playwright.config.mjs";
 import { pack, run } from "../support/programs.mjs";
 import { serve } from "../support/server.mjs";
+import { t } from "../support/texts.mjs";
 
 const chosen = process.env.PLAYGROUND_SYSTEMS?.split(" ").filter(Boolean) ?? [];
 // Outside the repository, so that no build system mistakes the repository for its project.
@@ -84,6 +85,9 @@ export class Project {
     context.on("console", (line) => {
       if (line.type() === "error" && !isIcon(line.location().url)) problems.push(line.text());
     });
-    return Object.assign(await context.newPage(), { problems });
+    const page = await context.newPage();
+    // On a busy machine, the script can be late, and a phone's figure then waits for a tap.
+    await page.addLocatorHandler(page.getByRole("button", { name: t("loading.enlarge") }), (button) => button.click());
+    return Object.assign(page, { problems });
   }
 }

@@ -303,7 +303,7 @@ test("Share gives readable code that opens at the first caption", async ({ page 
   await figure.host.getByRole("button", { name: t("share.element") }).click();
   await figure.host.getByRole("radio", { name: t("clip.as_html") }).check();
   const field = figure.host.getByLabel(t("clip.code"));
-  await expect(field).toHaveValue(/names: infra1[^]*<p>infra1 leads\. <a href=/);
+  await expect(field).toHaveValue(/names: infra1[^]*<p style=".*">infra1 leads\. <a href=/);
   const code = await field.inputValue();
   const pasted = await openLiveFigure(page, code);
   await expect(caption(pasted)).toHaveText("infra1 leads.");

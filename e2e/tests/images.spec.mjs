@@ -442,7 +442,9 @@ test("Share's HTML keeps the step, and both formats mention CORS", async ({ page
   await expect(dialog.getByText(t("clip.needs_cors"))).toBeVisible();
   await choice(dialog, "clip.as_html").check();
   await expect(dialog.getByText(t("clip.needs_cors"))).toBeVisible();
-  await expect(dialog.getByLabel(t("clip.code"))).toHaveValue(/ step="2"[^]*<p>The vote is split\..*step=2"/);
+  await expect(dialog.getByLabel(t("clip.code"))).toHaveValue(
+    / step="2"[^]*<p style=".*">The vote is split\..*step=2"/,
+  );
 });
 
 test("Share does not offer a puzzle as logs only", async ({ page }) => {

@@ -54,7 +54,7 @@ test("any other cluster has a frame in its language, with the author's fallback"
   await expect(page.locator(".sized-box.live")).toBeVisible();
 });
 
-test("the README's two lines alone, without a doctype, have the usual height @firefox", async ({ page }) => {
+test("the script and the element alone, without a doctype, have the usual height @firefox", async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 1200 });
   const lines = '<script type="module" src="raft-playground.js"></script><raft-playground autoplay></raft-playground>';
   const heights = [];

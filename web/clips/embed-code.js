@@ -46,9 +46,12 @@ export function posterTag(name, svg, caption) {
   return `<img src="${encodeURIComponent(name)}" style="${style}" alt="${oneLine(caption)}">`;
 }
 
-/** @type {(caption: string, link: string, label: string) => string} */
-export const sentenceTag = (caption, link, label) =>
-  `<p>${oneLine(caption)} <a href="${escaped(link)}">${label}</a></p>`;
+/**
+ * The fallback of a figure without a poster. It holds the figure's room until the playground's script has loaded.
+ * @type {(caption: string, link: string, label: string, height: number) => string}
+ */
+export const sentenceTag = (caption, link, label, height) =>
+  `<p style="min-height: ${height}px">${oneLine(caption)} <a href="${escaped(link)}">${label}</a></p>`;
 
 /** @param {string} text */
 const oneLine = (text) => escaped(text.replace(/\s+/g, " "));

@@ -21,6 +21,9 @@ import { fileName, inLanguage, isLocal, markdown } from "./markdown.js";
 import { Preview } from "./preview.js";
 import { kilobytes } from "./reel.js";
 
+// The room that the HTML reserves, until the preview has shown how tall the figure is.
+const USUAL_HEIGHT = 500;
+
 /**
  * The form's values.
  * @typedef {object} Choices
@@ -317,11 +320,15 @@ export class FigureContent {
     attributes.lang = lang;
 
     // Readers see the caption and a link if the playground does not run.
-    const fallback = () => sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"));
-    this.#codeField.value = frame?.(attributes) ?? embedCode(this.#embedding, attributes, fallback());
+    const writeCode = (/** @type {number} */ height) => {
+      const fallback = () => sentenceTag(caption, inLanguage(link, lang), this.#words("open_live"), height);
+      this.#codeField.value = frame?.(attributes) ?? embedCode(this.#embedding, attributes, fallback());
+    };
+    writeCode(USUAL_HEIGHT);
 
     const content = { ...this.#embedding.attributes, ...attributes, ...(script && { scenario: script }) };
-    this.#elementPreview.show({ ...content, theme: clip.defaults().theme }, caption || this.#words("preview"));
+    const description = caption || this.#words("preview");
+    this.#elementPreview.show({ ...content, theme: clip.defaults().theme }, description, writeCode);
   }
 
   /** Waits until the current choices have been drawn, or until the author has given up. */

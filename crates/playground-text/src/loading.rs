@@ -11,6 +11,7 @@ crate::texts! {
         "当前浏览器版本过低或禁用了 WebAssembly，无法运行 Raft 演练场。请升级浏览器，或换用其他浏览器打开本页。";
     outdated = "The playground has been updated.", "演练场已更新。";
     step_through = "Step through", "逐步演示";
+    enlarge = "Enlarge", "放大";
     try_again = "Try again", "重试";
     reload = "Reload", "重新加载";
     script_elsewhere(name: &str) = "{name} is on another site, and scenarios can only be loaded from this site.", "{name} 在别的网站上；只能加载本站的场景文件。";

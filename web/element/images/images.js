@@ -10,7 +10,7 @@ import { waitForHydration } from "./hydration.js";
 import { LiveImage, waitUntilLoaded, waitUntilShown } from "./live-image.js";
 import { fileNameIn } from "./linked-file.js";
 import { panicMessage, programStopped } from "../loading/program.js";
-import { watchReadingPosition } from "./reading-position.js";
+import { isPageSettled, watchReadingPosition } from "./reading-position.js";
 
 // A figure's file is named like `a.raft.svg`. Site generators may inline it as a `data:` URL, or rename it, as in
 // `a.raft.D3jb.svg`, `a.raft-61d0.svg` and `a.raft1.svg`.
@@ -27,10 +27,15 @@ const WIDTH_PX_MIN = 200;
 const figures = new Set();
 /** The console messages so far, which a retry does not repeat. */
 const warnings = new Set();
+/** The images that the reader could see before this script arrived, if it came late. */
+const seenImages = new WeakSet();
 
 export function watchImages() {
   if (!globalThis.document) return;
   watchReadingPosition();
+  if (isPageSettled()) {
+    for (const image of document.images) if (image.offsetHeight) seenImages.add(image);
+  }
   programStopped.then(() => figures.forEach(removeFigure));
   const nearbyObserver = new IntersectionObserver(replaceNearbyImages, { rootMargin: "100% 0px" });
   const changes = new MutationObserver((records) => followChanges(records, nearbyObserver));
@@ -158,7 +163,7 @@ async function replaceWithFigure(image) {
     await waitForHydration(holder);
     await waitUntilShown(image);
     checkReplaceable(image, holder);
-    await figure.start(source, size);
+    await figure.start(source, size, seenImages.has(image));
   } catch (reason) {
     const warning = `<raft-playground> cannot bring ${image.src.slice(0, 200)} to life. ${reason}`;
     // `followChanges` may have removed the figure during any of these waits.

@@ -2,6 +2,8 @@
 //
 // An image shrinks with its column, but a figure keeps its text legible, so in a narrow column it is taller. It takes
 // that room at once, from the sizes in the image's file, and shows a copy of the image until the element has started.
+// But if the script is late and that would move the text that the reader is looking at, the figure keeps the image's
+// room, behind a "cover" that is another copy, until the reader asks to enlarge it.
 // If the author has limited the image's height, as on a slide, the figure is scaled to stay within that limit.
 //
 // The figure is a <raft-playground> in a box. Only `#fit` changes the box's height, so that the reader's place can be
@@ -12,7 +14,7 @@ import loadingTexts from "texts:loading";
 import { heightLimitOf, placementStyles, withLoneCopy } from "./image-room.js";
 import { LinkedFile } from "./linked-file.js";
 import rules from "./live-image.css";
-import { keepingPosition } from "./reading-position.js";
+import { keepingPosition, wouldMoveText } from "./reading-position.js";
 import { wordsOf } from "../words.js";
 
 // A narrower figure has the phone's layout; see `height.css`.
@@ -51,6 +53,11 @@ export class LiveImage {
    * @type {HTMLButtonElement | undefined}
    */
   #stepsButton;
+  /**
+   * The cover, its button and the image's height per pixel of width, while the figure keeps the image's room.
+   * @type {{ image: HTMLImageElement, button: HTMLButtonElement, ratio: number } | undefined}
+   */
+  #cover;
   /** The pending animation frame for `#refit`, or 0. */
   #fitRequest = 0;
   // `#refit` waits for the next frame, because resizing a box inside its own observer is reported as an error.
@@ -83,6 +90,10 @@ export class LiveImage {
     return this.image.getClientRects().length > 0;
   }
 
+  get #words() {
+    return wordsOf(this.#element.lang || navigator.language, loadingTexts);
+  }
+
   get #isNarrow() {
     return this.#element.offsetWidth < WIDE_WIDTH_MIN;
   }
@@ -96,18 +107,25 @@ export class LiveImage {
    * Takes the image's place. Resolves once the reader has come near and the figure is live, or rejects if it cannot be.
    * @param {import("./image-file.js").Source} source
    * @param {import("./image-file.js").Size} size
+   * @param {boolean} hasBeenSeen Whether the reader may be reading around the image already.
    */
-  async start(source, size) {
+  async start(source, size, hasBeenSeen) {
     this.#size = size;
     this.#isStrip = source.step === "strip";
     this.#fillBox(source);
     const clone = Object.assign(/** @type {HTMLImageElement} */ (this.image.cloneNode()), { loading: "eager" });
-    await Promise.all([this.#copy, clone].map(waitUntilLoaded));
+    const cover = /** @type {HTMLImageElement} */ (this.#copy.cloneNode());
+    await Promise.all([this.#copy, clone, cover].map(waitUntilLoaded));
     // The reader may have closed the tab or the section that has the image.
     await waitUntilShown(this.image);
     if (this.#isRemoved) return;
 
-    keepingPosition(this.image, () => this.#place(clone));
+    keepingPosition(this.image, () => {
+      this.#place(clone);
+      const changesHeight = this.#box.offsetWidth < WIDE_WIDTH_MIN && !this.#limit.isReached;
+      if (hasBeenSeen && changesHeight && wouldMoveText(this.#box)) this.#keepRoom(cover);
+      return this.#fit();
+    });
     this.#stages.dispatchEvent(new Event("placed"));
     await this.#waitUntilOpen();
     if (this.#isStrip && this.#fitsStrip) this.#offerSteps();
@@ -125,10 +143,11 @@ export class LiveImage {
     await this.#placedOrRemoved;
     if (this.#isRemoved) return undefined;
 
+    this.#enlarge();
     this.#box.scrollIntoView({ block: "nearest" });
     // Asking for `ready` starts the element even if the reader scrolls away. `start` reports a failure.
     this.#element.ready.catch(() => {});
-    this.#box.dataset.note = wordsOf(this.#element.lang || navigator.language, loadingTexts)("loading");
+    this.#box.dataset.note = this.#words("loading");
     await this.#liveOrRemoved;
     delete this.#box.dataset.note;
     if (this.#isRemoved) return undefined;
@@ -173,7 +192,7 @@ export class LiveImage {
   }
 
   /**
-   * Puts the box in the image's place, and returns it.
+   * Puts the box in the image's place, at the image's size.
    * @param {HTMLImageElement} clone The image's clone, for `withLoneCopy`.
    */
   #place(clone) {
@@ -191,7 +210,6 @@ export class LiveImage {
       if (box.parentElement) this.#resizeObserver.observe(box.parentElement);
     }
     for (const target of [box, this.#element, image]) this.#resizeObserver.observe(target);
-    return this.#fit();
   }
 
   /**
@@ -269,7 +287,8 @@ export class LiveImage {
     const needed = Math.max(reserved, element.offsetHeight);
     element.style.scale = isScaled || needed > limit ? String(limit / needed) : "";
     const showsStrip = this.#isStrip && this.#copy.isConnected && this.#fitsStrip;
-    box.style.height = `${isScaled ? limit : Math.min(limit, showsStrip ? imageHeight : needed)}px`;
+    const ownHeight = isScaled ? limit : Math.min(limit, showsStrip ? imageHeight : needed);
+    box.style.height = `${this.#cover ? this.#cover.ratio * box.offsetWidth : ownHeight}px`;
     return box;
   }
 
@@ -289,18 +308,48 @@ export class LiveImage {
 
   /** Lets a click on the strip, or on a button above it, replace the strip with the live figure. */
   #offerSteps() {
-    const textContent = wordsOf(this.#element.snapshot().lang, loadingTexts)("step_through");
+    const label = wordsOf(this.#element.snapshot().lang, loadingTexts)("step_through");
+    this.#stepsButton = this.#offer(label, () => this.#showSteps());
+  }
+
+  /**
+   * Keeps the box at the image's size, which is too small for a legible figure, and offers to enlarge it.
+   * @param {HTMLImageElement} image The cover.
+   */
+  #keepRoom(image) {
+    const box = this.#box;
+    image.className = "raft-cover";
+    box.prepend(image);
+    const button = this.#offer(this.#words("enlarge"), () => this.#enlarge());
+    this.#cover = { image, button, ratio: box.offsetHeight / box.offsetWidth };
+  }
+
+  /** Gives the figure its own room, if it is still behind the cover. */
+  #enlarge() {
+    if (!this.#cover) return;
+    this.#cover.image.remove();
+    this.#cover.button.remove();
+    this.#cover = undefined;
+    this.#fit().scrollIntoView({ block: "nearest", behavior: "instant" });
+  }
+
+  /**
+   * Adds a button and returns it. A click on it, or anywhere else in the box, reveals the live figure.
+   * @param {string} textContent
+   * @param {() => void} reveal
+   */
+  #offer(textContent, reveal) {
     const button = Object.assign(document.createElement("button"), { type: "button", textContent });
     const onClick = (/** @type {MouseEvent} */ { detail: clicks }) => {
       const hadFocus = document.activeElement === button;
-      this.#showSteps();
+      reveal();
       const playground = this.#element.shadowRoot?.querySelector(".playground");
       if (!hadFocus || !(playground instanceof HTMLElement)) return;
       playground.parentElement?.toggleAttribute("data-clicked", clicks > 0);
       playground.focus({ preventScroll: true });
     };
-    this.#stepsButton = this.#box.appendChild(button);
     this.#box.addEventListener("click", onClick, { once: true });
+    return this.#box.appendChild(button);
   }
 
   /** Replaces the strip with the live figure, if that is still on offer. */

@@ -5,6 +5,10 @@
 
 const STORAGE_KEY = "raft-playground-scroll";
 const PAGES_MAX = 20;
+// Until a page has been on screen for this long, it is still loading in the reader's eyes.
+const SETTLING_MS = 500;
+// Nobody is reading yet what is in this part of the window, at its bottom.
+const UNREAD_SHARE = 0.15;
 
 /** The position at which the reader left this page, if they have returned to it. Otherwise `NaN`. */
 let restoredY = NaN;
@@ -23,6 +27,27 @@ export function watchReadingPosition() {
   }
 }
 
+/** Whether the page has been on screen for so long that the reader may have begun to read. */
+export function isPageSettled() {
+  const [paint] = performance.getEntriesByName("first-contentful-paint");
+  return Boolean(paint) && performance.now() - paint.startTime > SETTLING_MS;
+}
+
+/**
+ * Whether the reader would see text jump if an element's height changed, even with `keepingPosition`.
+ * @param {Element} element
+ */
+export function wouldMoveText(element) {
+  const { top, bottom } = element.getBoundingClientRect();
+  return bottom < (1 - UNREAD_SHARE) * innerHeight && !hasReadPast(top, bottom, innerHeight);
+}
+
+/**
+ * Whether the reader is looking at what comes after an element. Its edges are measured from the top of the view.
+ * @type {(top: number, bottom: number, viewHeight: number) => boolean}
+ */
+const hasReadPast = (top, bottom, viewHeight) => top < 0 && bottom < viewHeight / 2;
+
 /**
  * Calls `change`, and scrolls so that what the reader is looking at stays where it is.
  * @param {Element} before The image or figure whose height is about to change.
@@ -40,7 +65,7 @@ export function keepingPosition(before, change) {
   // The browser may still be on its way to the restored position, or to where the target was.
   const mayBeGliding = isArriving && getComputedStyle(scroller).scrollBehavior === "smooth";
   const isAtTargetBelow = scroller.scrollTop > 0 && bottom <= targetTop && targetTop < viewTop + scroller.clientHeight;
-  const hasReadPast = top < viewTop && bottom < viewTop + scroller.clientHeight / 2;
+  const isReadingBelow = hasReadPast(top - viewTop, bottom - viewTop, scroller.clientHeight);
 
   const after = change().getBoundingClientRect();
   if (Math.abs(after.height - height) < 1) return;
@@ -48,7 +73,7 @@ export function keepingPosition(before, change) {
     page.scrollTo({ top: restoredY, behavior: isRestored ? "instant" : "smooth" });
   } else if (mayBeGliding && target) {
     target.scrollIntoView();
-  } else if (hasReadPast || (isArriving && isAtTargetBelow)) {
+  } else if (isReadingBelow || (isArriving && isAtTargetBelow)) {
     // Measuring has laid the page out, so this is the distance that the browser's own anchoring has left.
     scroller.scrollBy({ top: Math.round(after.bottom - bottom), behavior: "instant" });
   }
