@@ -1,4 +1,4 @@
-// The README's two lines: the opening, what cancels its write, and the invitation that follows it.
+// The README's two lines: the opening, what cancels its write, and the invitation.
 
 import { t } from "../support/texts.mjs";
 import { openHost } from "./hosts.mjs";
@@ -91,18 +91,19 @@ test("with reduced motion, the opening is over at once", async ({ page }) => {
   await expect(figure.invitation()).toBeVisible();
 });
 
-test("the invitation waits for the opening, outlasts a write, and says once how to restart @firefox", async ({
+test("the invitation comes with the leader, outlasts a write, and says once how to restart @firefox", async ({
   page,
 }) => {
   const figure = await openPaused(page, 'speed="1"');
   const anyInvitation = figure.invitation().or(figure.host.locator(".prompt .by-mouse"));
-  await figure.hurryUntil("S1 leads");
   await waitForFrames(page, 2);
   await expect(anyInvitation).toHaveCount(0);
+  await figure.hurryUntil("S1 leads");
+  await expect(anyInvitation).toHaveText(t("examples.click_it_to_crash"));
+  expect(await hasWrite(figure)).toBe(false);
 
   await figure.call("play");
-  await expect(anyInvitation).toHaveText(t("examples.click_it_to_crash"));
-  expect(await hasWrite(figure)).toBe(true);
+  await expectOpening(figure);
   expect(await figure.call("toSVG")).not.toContain(t("examples.click_it_to_crash"));
   await figure.writeButton().click();
   await expect(anyInvitation).toHaveText(t("examples.click_it_to_crash"));

@@ -1,7 +1,7 @@
 //! Finds room beside a server for the label that invites the reader to click it. The page draws that label in HTML, so
 //! no saved picture has it.
 
-use playground_model::Scene;
+use playground_model::{Actor, Scene};
 
 use super::network::BAR_HALF_LENGTH;
 use super::{Clock, Label, Mark, Picture};
@@ -19,6 +19,9 @@ const GAP: f64 = 7.0;
 /// The tip stays this far from the label's rounded corners.
 const CORNER: f64 = 14.0;
 
+/// The width and height of a message with a short write, in the ring's units.
+const MESSAGE_SIZE: (f64, f64) = (48.0, 20.0);
+
 /// Where the label goes, in pixels from the picture's top left corner.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct InvitationPlace {
@@ -28,8 +31,8 @@ pub struct InvitationPlace {
 }
 
 impl Picture {
-    /// A place for a label that points at a server, and is clear of everything that stands still in the picture. One
-    /// line is better than two, and a place off the links is better than one on them.
+    /// A place for a label that points at a server, and is clear of everything that stands still in the picture. The
+    /// place that the fewest messages pass is the best, and then one line is better than two.
     pub fn invitation_place(&self, scene: &Scene, clock: Clock, server: u64, text: &str) -> Option<InvitationPlace> {
         let ring = &self.ring;
         let center = ring.seats.get(server as usize - 1)?.center * ring.scale;
@@ -60,10 +63,35 @@ impl Picture {
                 && !taken.iter().any(|area| area.overlaps(spot))
                 && !covers_cut(spot.grown(BAR_HALF_LENGTH * ring.radius), &barriers)
         };
-        label_sizes(text).into_iter().find_map(|size| {
-            let places = places_around(center, distance, size).filter(is_clear);
-            places.min_by_key(|place| ring.is_on_link(in_ring_units(place)))
-        })
+        let traffic = self.traffic(scene, server, &barriers);
+        let messages_passing = |place: &InvitationPlace| {
+            let spot = in_ring_units(place);
+            traffic.iter().filter(|message| message.overlaps(spot)).count()
+        };
+        let sizes = label_sizes(text).into_iter();
+        let places = sizes.flat_map(|size| places_around(center, distance, size));
+        places.filter(is_clear).min_by_key(messages_passing)
+    }
+
+    /// The boxes of a typical message at points along every route between two servers, and between this server and
+    /// the first client.
+    fn traffic(&self, scene: &Scene, server: u64, barriers: &Barriers) -> Vec<Rect> {
+        const POINTS: u32 = 12;
+        let servers = || scene.servers.iter().map(|server| Actor::Server(server.id));
+        let pairs = servers().flat_map(|from| servers().map(move |to| (from, to)));
+        let mut ends: Vec<_> = pairs.filter(|(from, to)| from != to).collect();
+        if !self.ring.clients.is_empty() {
+            let (client, server) = (Actor::Client(1), Actor::Server(server));
+            ends.extend([(client, server), (server, client)]);
+        }
+        let (width, height) = MESSAGE_SIZE;
+        let wall_label = || self.wall_label(&barriers.walls).map(|label| label.bounds());
+        let boxes = ends.into_iter().flat_map(|(from, to)| {
+            let route = self.ring.route(from, to, MESSAGE_SIZE, &barriers.walls, wall_label);
+            let shares = (0..=POINTS).map(|nth| f64::from(nth) / f64::from(POINTS));
+            shares.map(move |share| Rect::around(route.curve.at(route.parameter(share)), width, height))
+        });
+        boxes.collect()
     }
 }
 

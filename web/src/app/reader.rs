@@ -81,7 +81,11 @@ impl App {
         {
             reader.invitation = Invitation::Nothing;
         }
-        let invitation = if self.plays_opening.get() && self.session.get_mut().is_opening_under_way() {
+        // The opening's leader is about to be elected, and the invitation would move to it from the row.
+        let awaits_leader = self.drawing.scene.leader.is_none()
+            && self.plays_opening.get()
+            && self.session.get_mut().is_opening_under_way();
+        let invitation = if awaits_leader {
             Invitation::Nothing
         } else {
             reader.invitation

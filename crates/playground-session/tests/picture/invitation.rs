@@ -109,3 +109,41 @@ fn the_label_at_the_leader_covers_nothing_at_any_stop() {
         });
     }
 }
+
+#[test]
+fn from_the_openings_election_on_the_label_stays_in_place_and_hides_no_message_if_there_is_room() {
+    // The sizes of a plain embed's ring, in an article and on a phone.
+    for (servers, size, lang, has_room) in [
+        (5, (670.0, 386.0), Lang::En, true),
+        (5, (670.0, 386.0), Lang::Zh, true),
+        (5, (348.0, 372.0), Lang::En, false),
+        (5, (348.0, 372.0), Lang::Zh, false),
+        (3, (670.0, 270.0), Lang::En, false),
+    ] {
+        let config = Config {
+            servers,
+            ..Config::default()
+        };
+        let mut session = Session::with_config(config, 7);
+        session.start_opening();
+        session.update(Action::Play);
+        let layers = Layers::FREE_PLAY.without("key").unwrap();
+        let text = examples::click_it_to_crash().text(lang);
+        let mut places = Vec::new();
+        while session.is_opening_under_way() {
+            session.tick(100_000);
+            let scene = layers.ring_of(&session.scene());
+            let Some(leader) = scene.leader else { continue };
+            let clock = Clock::at(session.now_us());
+            let picture = Picture::new(&scene, size, layers, lang);
+            let place = picture.invitation_place(&scene, clock, leader, &text).unwrap();
+            for flight in picture.flights(&scene, clock) {
+                let is_hidden = place.area.distance(flight.at(clock.now_us) * picture.ring.scale) == 0.0;
+                assert!(!(has_room && is_hidden), "{:?} in {lang:?}", flight.message.kind);
+            }
+            places.push(place);
+        }
+        places.dedup();
+        assert_eq!(places.len(), 1, "{servers} servers at {size:?} in {lang:?}");
+    }
+}
