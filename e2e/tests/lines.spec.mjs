@@ -34,17 +34,24 @@ for (const [layout, width, height] of [
   });
 }
 
-test("in a figure, Back and Next move by lines, and the menu skips the rest", async ({ page }) => {
+test("in a figure, each press of Next or Back changes the counter by one", async ({ page }) => {
   await page.setViewportSize({ width: 680, height: 600 });
-  const figure = await Playground.open(page, `embed.html?${EXAMPLE}`);
-  await figure.button(t("examples.back")).click();
-  await expectWaitingAt(figure, -1);
-  await figure.button(t("examples.back")).click();
-  await expectWaitingAt(figure, -2);
-  await figure.button(t("examples.next")).click();
-  await expectWaitingAt(figure, -1);
-  await figure.fromFigureMenu(t("examples.skip_step"));
-  await expect.poll(() => figure.snapshot()).toMatchObject({ example: { step: 2 }, subtitle: null });
+  const figure = await Playground.open(page, "embed.html?example=partition&step=1");
+  const counter = figure.host.locator(".buttons > span");
+  const [back, next, skip] = ["back", "next", "skip"].map((name) => figure.button(t(`examples.${name}`)));
+  await expect(back).toBeDisabled();
+  for (const step of [2, 3]) {
+    await next.click();
+    await expect(counter).toHaveText(new RegExp(`^${step} `));
+    await figure.button(t("controls.pause")).click();
+    await skip.click();
+    await expect.poll(() => figure.snapshot()).toMatchObject({ example: { step }, subtitle: null, playing: false });
+  }
+  for (const step of [2, 1]) {
+    await back.click();
+    await expect(counter).toHaveText(new RegExp(`^${step} `));
+  }
+  await expect(back).toBeDisabled();
 });
 
 test("a remote, the transcript and single events lead to lines", async ({ page }) => {

@@ -27,7 +27,8 @@ pub struct Lines {
     pub current: Option<usize>,
     /// Whether the reader has seen any of them, rather than jumped to the caption.
     pub were_shown: bool,
-    /// Whether Next and Back move by a line. At a constant speed, with reduced motion and in a tour, they don't.
+    /// Whether Next and Back move by a line. They don't at a constant speed, with reduced motion, in a tour, or on
+    /// the way to a figure's caption.
     pub are_steppable: bool,
     /// Whether playback pauses after each line.
     pub wait_for_reader: bool,

@@ -220,11 +220,11 @@ impl App {
         // Whether the sequence diagram is shown depends on the scene's example. If that changes, fetch the scene again.
         let tab = self.appearance.shown_tab(&self.panels, &scene);
         let is_figure = self.appearance.show != PartSet::ALL && self.appearance.fits_figure(&self.panels, &scene);
-        self.session.get_mut().set_figure(is_figure);
+        let has_toggled_figure = self.session.get_mut().set_figure(is_figure);
         let has_toggled_guide = self.player().show_first_steps(tab == Tab::Start);
         let shows_sequence = self.appearance.shows_sequence(tab);
         let has_toggled_sequence = self.player().show_sequence(shows_sequence);
-        if has_toggled_guide || has_toggled_sequence || has_other_lines {
+        if has_toggled_figure || has_toggled_guide || has_toggled_sequence || has_other_lines {
             scene = self.next_scene(Pace::Whole);
         }
 

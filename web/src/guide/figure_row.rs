@@ -228,19 +228,24 @@ fn main_buttons(props: &Props) -> Html {
         Controls::Stops { open, .. } => stop_buttons(open, lines, ui),
         Controls::Goal { .. } => {
             let has_next = lines.is_some_and(|lines| lines.current.is_some());
-            html! { <>{ example::back_button(None, lines, ui) }{ next_button(&words::next(), has_next, ui) }</> }
+            let next = next_button(&words::next(), has_next.then_some(Action::NextLine), ui);
+            html! { <>{ example::back_button(None, lines, ui) }{ next }</> }
         }
         Controls::Cluster { actions, .. } => actions.html(),
     }
 }
 
-/// Back, the step counter and Next. A single step without lines needs none of them.
+/// Back, the step counter and Next. A single step needs none of them.
 fn stop_buttons(open: &OpenExample, lines: Option<&Lines>, ui: &Ui) -> Html {
     let would_skip = example::would_skip(open, lines);
     let has_next = would_skip || open.reached < open.stop_count();
-    let has_lines = lines.is_some_and(|lines| lines.are_steppable && !lines.texts.is_empty());
-    let has_back = open.stop_count() > 1 || has_lines;
-    let forward = if would_skip { words::skip() } else { words::next() };
+    // Only the way to a goal of the embedding page has lines to step through.
+    let has_back = open.stop_count() > 1 || lines.is_some_and(|lines| lines.are_steppable);
+    let (forward, action) = if would_skip {
+        (words::skip(), Action::SkipToStop)
+    } else {
+        (words::next(), Action::NextLine)
+    };
     html! {
         <>
             if has_back { { example::back_button(Some(open), lines, ui) } }
@@ -249,15 +254,15 @@ fn stop_buttons(open: &OpenExample, lines: Option<&Lines>, ui: &Ui) -> Html {
                     { words::step_in_short(open.shown_number() as u64, open.stop_count() as u64).text(ui.locale) }
                 </span>
             }
-            if has_back || has_next { { next_button(&forward, has_next, ui) } }
+            if has_back || has_next { { next_button(&forward, has_next.then_some(action), ui) } }
         </>
     }
 }
 
-fn next_button(label: &Text, is_enabled: bool, ui: &Ui) -> Html {
-    let onclick = is_enabled.then(|| ui.click(Action::NextLine));
+fn next_button(label: &Text, action: Option<Action>, ui: &Ui) -> Html {
+    let onclick = action.map(|action| ui.click(action));
     html! {
-        <button class="primary" aria-disabled={(!is_enabled).then_some("true")} {onclick}>
+        <button class="primary" aria-disabled={onclick.is_none().then_some("true")} {onclick}>
             { label.text(ui.locale) }
         </button>
     }

@@ -152,8 +152,13 @@ impl Session {
         screening.subtitle().filter(|_| screening.has_begun() && is_told)
     }
 
-    /// A figure has no room for panels that the reader has not asked for.
-    pub fn set_figure(&mut self, is_figure: bool) {
-        self.is_figure = is_figure;
+    /// A figure moves by whole steps, and has no room for panels that the reader has not asked for. Returns whether the
+    /// setting has changed.
+    pub fn set_figure(&mut self, is_figure: bool) -> bool {
+        let is_change = std::mem::replace(&mut self.is_figure, is_figure) != is_figure;
+        if is_change {
+            self.bench.scenes.invalidate_all();
+        }
+        is_change
     }
 }

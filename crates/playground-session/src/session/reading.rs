@@ -112,14 +112,12 @@ impl Session {
         }
     }
 
-    /// The screening, if Next and Back move by its lines.
+    /// The screening, if Next and Back move by its lines. In a figure, they move by the steps that its counter shows.
     fn steppable_screening(&self) -> Option<&Screening> {
+        let screening = self.paced_screening()?;
         let is_tour = self.example.open().is_some_and(ActiveExample::is_tour);
-        if is_tour || self.has_reduced_motion {
-            None
-        } else {
-            self.paced_screening()
-        }
+        let is_counted = self.is_figure && screening.passage.stop.is_some();
+        (!is_tour && !is_counted && !self.has_reduced_motion).then_some(screening)
     }
 
     pub(crate) fn lines(&self) -> Option<Lines> {

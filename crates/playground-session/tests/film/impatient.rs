@@ -42,7 +42,7 @@ impl Visitor {
                 session.advance_us(seed * 13_000);
             }
             Setting::FreePlay => {}
-            Setting::Figure => session.set_figure(true),
+            Setting::Figure => _ = session.set_figure(true),
             Setting::Example => {
                 session.update(Action::NextStop);
                 (0..seed * 5).for_each(|_| session.tick(FRAME_MS * 1_000));

@@ -88,6 +88,31 @@ fn a_film_plays_by_itself_until_the_reader_pauses_and_again_after_play() {
 }
 
 #[test]
+fn in_a_figure_next_and_back_move_by_the_steps_that_it_counts() {
+    let mut session = at_stop("partition", 0);
+    session.set_figure(true);
+    assert!(!session.can_read_back());
+    for step in 2..=4 {
+        assert_eq!(press(&mut session, Action::NextLine), (step, None));
+    }
+    for step in (1..=3).rev() {
+        assert_eq!(press(&mut session, Action::PreviousLine), (step, None));
+    }
+    assert!(!session.can_read_back());
+
+    // Neither going back nor a pause makes the film wait after each line.
+    session.update(Action::Forward);
+    watch(&mut session, |_, seconds| seconds > 0.2);
+    session.update(Action::TogglePlay);
+    assert_eq!(place(&mut session), (2, Some(0)));
+    assert_eq!(press(&mut session, Action::Forward), (2, None));
+
+    session.update(Action::NextLine);
+    watch(&mut session, |_, seconds| seconds > 0.2);
+    assert_eq!(press(&mut session, Action::Backward), (2, None));
+}
+
+#[test]
 fn seeking_shows_the_line_of_the_moment() {
     let mut session = at_stop("partition", 0);
     session.update(Action::NextLine);
