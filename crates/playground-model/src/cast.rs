@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::MessageKind;
+use super::{Cargo, MessageKind, MessageView};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cast {
@@ -45,6 +45,8 @@ pub enum Symbol {
     Differs,
     /// An entry on a crashed server's disk.
     Kept,
+    /// The dots with which a leader counts the copies of an entry.
+    Copies,
     Timer,
     Heartbeat,
     VoteRequest,
@@ -60,9 +62,10 @@ pub enum Symbol {
 
 impl Symbol {
     /// The symbols of a cluster whose future is not known.
-    pub const USUAL: [Symbol; 7] = [
+    pub const USUAL: [Symbol; 8] = [
         Symbol::Committed,
         Symbol::Uncommitted,
+        Symbol::Copies,
         Symbol::Timer,
         Symbol::Heartbeat,
         Symbol::VoteRequest,
@@ -70,20 +73,31 @@ impl Symbol {
         Symbol::Stored,
     ];
 
-    /// What a crowded key leaves out, in this order. These are rarely what a story is about.
-    pub const DISPENSABLE: [Symbol; 5] = [
-        Symbol::Lost,
-        Symbol::NotDurable,
-        Symbol::Timer,
-        Symbol::Heartbeat,
+    /// All symbols, in the order in which a crowded key keeps them. The last are rarely what a story is about.
+    pub const BY_NEED: [Symbol; 15] = [
+        Symbol::Committed,
+        Symbol::Uncommitted,
+        Symbol::Copies,
+        Symbol::Differs,
+        Symbol::SlowLink,
+        Symbol::AlteredLink,
+        Symbol::VoteRequest,
+        Symbol::Vote,
+        Symbol::PreVote,
         Symbol::Stored,
+        Symbol::Heartbeat,
+        Symbol::Timer,
+        Symbol::NotDurable,
+        Symbol::Kept,
+        Symbol::Lost,
     ];
 
     /// The symbol for a message that can be drawn without words. A refusal has them whenever the reader has time for
     /// it.
-    pub fn of_message(kind: MessageKind) -> Option<Symbol> {
+    pub fn of_message(message: &MessageView) -> Option<Symbol> {
         use MessageKind as M;
-        Some(match kind {
+        Some(match message.kind {
+            _ if message.cargo == Cargo::NoNews => Symbol::Heartbeat,
             M::Heartbeat => Symbol::Heartbeat,
             M::VoteRequest => Symbol::VoteRequest,
             M::VoteGranted => Symbol::Vote,

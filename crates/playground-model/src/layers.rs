@@ -268,6 +268,12 @@ impl Layers {
         Layers(self.0 & !Layers::MESSAGES.without_prerequisites())
     }
 
+    /// Whether the author has chosen among the kinds of messages between servers, or has asked for everything.
+    pub fn has_chosen_messages(self) -> bool {
+        let kinds = [Layer::Heartbeats, Layer::Entries, Layer::Replies, Layer::Elections];
+        self.has(Layers::ALL) || !kinds.into_iter().all(|kind| self.has(kind))
+    }
+
     /// What a log table on its own shows of these layers.
     #[must_use]
     pub fn in_table(self) -> Layers {

@@ -11,6 +11,7 @@ pub mod activity;
 mod answer;
 pub mod branches;
 mod cast;
+mod chatter;
 pub mod clauses;
 mod client;
 pub mod cluster;

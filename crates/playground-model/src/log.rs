@@ -9,7 +9,7 @@ use raft_sim::{FailedWrites, kv};
 
 use super::label::Conditional;
 use super::members::{KnownMembers, MemberChange};
-use super::{SnapshotView, label};
+use super::{Layer, Layers, SnapshotView, label};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogRow {
@@ -65,6 +65,18 @@ impl LogRow {
 
     pub fn has_uncommitted(&self) -> bool {
         !self.crashed && self.commit_index < self.last_index()
+    }
+
+    /// The term whose color all entries in these logs have, if any. Without the "terms" layer, that is the first.
+    pub fn only_term<'a>(logs: impl Iterator<Item = &'a LogRow>, layers: Layers) -> Option<u64> {
+        if !layers.has(Layer::Terms) {
+            return Some(1);
+        }
+        // Terms never fall along a log, so its ends are enough.
+        let ends = logs.flat_map(|log| [log.entries.get(0), log.entries.last()]);
+        let mut terms = ends.flatten().map(|entry| entry.term);
+        let first = terms.next().unwrap_or(1);
+        terms.all(|term| term == first).then_some(first)
     }
 
     /// Whether the leader has a different entry at this index.

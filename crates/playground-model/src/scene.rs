@@ -179,6 +179,12 @@ impl Scene {
         Some(open.example.cast.symbols_by_step.get(open.shown_number() - 1)?)
     }
 
+    /// The symbols at the caption of the step that the reader is watching.
+    pub fn symbols_at_end_of_step(&self) -> Option<&[Symbol]> {
+        let open = self.example.as_ref().filter(|open| open.is_followed())?;
+        Some(open.example.cast.symbols_by_stop.get(open.shown_number() - 1)?)
+    }
+
     /// The current stop, but only while playback is paused exactly at it.
     fn stop_at_cursor(&self) -> Option<&Stop> {
         let is_at_stop = !self.playing && self.example.as_ref()?.is_at_stop;

@@ -3,20 +3,18 @@
 
 use super::example::Stop;
 use super::{
-    Actor, Cargo, DiskState, EffectKind, Focus, Layer, Layers, MessageKind, MessageView, PastFocus, Role, Scene,
-    ServerView, prose,
+    Actor, DiskState, EffectKind, Focus, Layer, Layers, MessageView, PastFocus, Role, Scene, ServerView, prose,
 };
 
 impl Scene {
-    /// Whether a message is drawn faintly. Once a line is over, its messages stay as they were until the next line,
-    /// unless the caption points at them.
+    /// Whether a message is drawn faintly. Once a line is over, its messages stay as they were until the next line. At
+    /// a caption, a message is either clear or left out.
     pub fn recedes(&self, message: &MessageView) -> bool {
         if let Some(focus) = self.focus() {
             return !focus.includes(message);
         }
-        let is_pointed_at = self.caption_on_screen().is_some_and(|stop| points_at(stop, message));
-        let past = self.past_focus();
-        past.is_some_and(|past| message.sent_us <= past.until_us && !past.focus.includes(message) && !is_pointed_at)
+        let past = self.past_focus().filter(|_| self.subtitle.is_some());
+        past.is_some_and(|past| message.sent_us <= past.until_us && !past.focus.includes(message))
     }
 
     /// What the current line is about, or else the one that has just ended.
@@ -85,12 +83,4 @@ impl Scene {
         let is_held_up = server.disk != DiskState::Normal && self.speaks_of(server.id);
         !self.is_narrated() || layers.has(Layer::Disks) || is_held_up
     }
-}
-
-/// A caption points at the news to and from the servers that it looks at, and at any request that awaits its fate.
-fn points_at(stop: &Stop, message: &MessageView) -> bool {
-    let is_no_op = matches!(&message.cargo, Cargo::Entry(_, entry) if entry.is_no_op());
-    let is_news = !is_no_op && !matches!(message.kind, MessageKind::Heartbeat | MessageKind::Accepted);
-    let is_looked_at = [message.from, message.to].iter().any(|end| stop.servers.contains(end));
-    message.kind == MessageKind::Request || (message.is_between_servers() && is_news && is_looked_at)
 }

@@ -32,7 +32,7 @@ impl Layers {
         let shown = |messages: &[MessageView]| {
             let messages = messages
                 .iter()
-                .filter(|message| self.has(message.kind.layer()))
+                .filter(|message| self.has(message.kind.layer()) && !scene.leaves_out(message, self))
                 .filter(|message| self.has(Layer::Details) || !is_needless_rejection(message, scene));
             messages.map(|message| visible_message(message, scene)).collect()
         };

@@ -210,7 +210,8 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
                 |message: &MessageView| (message.from, message.to) == (from, effect.server) && !message.is_routine();
             let mut staged = scene.staging.messages.iter();
             let is_still_flying = staged.any(|(message, _)| (message.from, message.to) == (from, effect.server));
-            layers.shows_losses() && !is_still_flying && !scene.messages.iter().any(is_on_same_link)
+            let is_shown = layers.shows_losses() && !scene.leaves_out_loss([from, effect.server]);
+            is_shown && !is_still_flying && !scene.messages.iter().any(is_on_same_link)
         }
     }
 }

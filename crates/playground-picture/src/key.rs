@@ -1,24 +1,22 @@
-//! The *key* is the small legend below the ring, which explains the marks that have no label. In an example, it
-//! lists the symbols of the current step, so it changes only when a step begins. Its room is enough for all steps.
+//! The *key* is the one row below the ring that explains the marks that have no label. In an example, it lists the
+//! symbols of the current step, so it changes only when a step begins.
 //!
-//! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. Items flow
-//! into centered rows, like words in a paragraph.
+//! Each [`Symbol`] becomes an *item*: small samples of the mark, called *signs*, followed by their meaning. If the row
+//! is too short for all items, those that are in the picture at the step's caption come first.
 //!
 //! A still has no legend, so it needs the key, and lists only its own marks. A puzzle gets the same key as free play,
 //! because the marks of its solution would give it away.
 
-use playground_model::{EntryState, Layer, Layers, LogRow, MessageKind, Scene, Symbol};
+use playground_model::{EntryState, Layer, Layers, LogRow, MessageKind, Scene, Symbol, VoteState};
 use playground_text::{Lang, Text, picture as words};
 
 use super::entry::Chip;
-use super::footer::key_area;
 use super::glyph::{Glyph, Plate};
-use super::key_font;
 use super::message_glyphs::{kind_glyph, lost_message, routine_reply};
 use super::shape::Pen;
 use super::{Mark, Picture};
-use crate::layout::{FOOTER_ROW, Font, Point, Rect, SERVERS_MAX, tenths};
-use crate::palette::{MUTED, NO_TERM, TermColor, WIRE, term_color};
+use crate::layout::{Detail, FOOTER_ROW, Font, Point, Rect, Ring, SERVERS_MAX, tenths};
+use crate::palette::{INK, MUTED, NO_TERM, PANEL, Shade, TermColor, WIRE, term_color};
 
 /// The space after each sign of an item, and between items.
 const GAP: f64 = 4.0;
@@ -29,6 +27,7 @@ const ENTRY_WIDTH: f64 = 15.0;
 const ENTRY_HEIGHT: f64 = 12.0;
 const LINK_SIZE: [f64; 2] = [16.0, 2.8];
 const LINK_CORNER_RADIUS: f64 = 1.4;
+const PIP_SIZE: f64 = 10.0;
 const TIMER_SIZE: f64 = 13.0;
 const TIMER_RADIUS: f64 = 5.5;
 /// The share of a full circle that the sample timer shows.
@@ -38,117 +37,86 @@ const SIGN_FONT: Font = Font::regular(10.0);
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Key {
-    /// The symbols that it has room for.
+    /// The symbols to list, from the most needed to the least.
     symbols: Vec<Symbol>,
-    /// The symbols of other steps, which are not listed.
-    absent: Vec<Symbol>,
-    /// The term whose color the sample entries have.
-    term: u64,
+    /// The term whose color the samples have, if all entries have that color.
+    term: Option<u64>,
+    /// Whether a tally can also count votes.
+    has_votes: bool,
     /// Whether the picture shows the replies to heartbeats.
-    pub(super) has_routine_replies: bool,
-    pub(super) lang: Lang,
+    has_routine_replies: bool,
+    lang: Lang,
 }
 
 impl Key {
-    /// The key for a ring: the symbols that the scene's example uses and the layers show.
+    /// The key for a ring: the symbols that the current step uses and the layers show.
     pub(super) fn new(scene: &Scene, layers: Layers, lang: Lang) -> Key {
-        let is_shown = |&symbol: &Symbol| layers.has(Layer::Key) && can_appear(symbol, scene, layers);
-        let symbols = scene.cast().map_or(&Symbol::USUAL[..], |cast| &cast.symbols);
-        let present = scene.symbols_of_step().unwrap_or(symbols);
+        let of_step = scene.symbols_of_step().unwrap_or(all_symbols(scene));
+        let at_caption = scene.symbols_at_end_of_step().unwrap_or(of_step);
+        let mut symbols = Vec::from(Symbol::BY_NEED);
+        symbols.retain(|&symbol| of_step.contains(&symbol) && can_appear(symbol, scene, layers));
+        symbols.sort_by_key(|symbol| !at_caption.contains(symbol));
         Key {
-            symbols: symbols.iter().copied().filter(is_shown).collect(),
-            absent: symbols
-                .iter()
-                .copied()
-                .filter(|symbol| !present.contains(symbol))
-                .collect(),
-            term: sample_term(scene, layers),
+            symbols,
+            term: LogRow::only_term(scene.logs.iter(), layers),
+            has_votes: layers.has(Layer::Votes) && has_election(of_step),
             has_routine_replies: layers.has(Layer::Replies) && scene.trace.is_none(),
             lang,
         }
     }
 
-    /// The key for an image of one stop, which lists only what is in it.
-    pub(super) fn reduced_to(&self, present: &[Symbol]) -> Key {
-        let mut key = self.clone();
-        key.symbols.retain(|symbol| present.contains(symbol));
-        key
+    /// Whether any step has something to list. The row is then kept in all steps, so that nothing moves.
+    pub(super) fn needs_row(scene: &Scene, layers: Layers) -> bool {
+        all_symbols(scene)
+            .iter()
+            .any(|&symbol| can_appear(symbol, scene, layers))
     }
 
-    /// The key for a ring whose messages are labeled with words. Only heartbeats, which never are, still need an item.
-    pub(super) fn without_message_signs(&self) -> Key {
+    /// The key for an image of one stop, which lists only what is in it.
+    pub(super) fn reduced_to(&self, present: &[Symbol], is_drawn: impl Fn(&Symbol) -> bool) -> Key {
         let mut key = self.clone();
         key.symbols
-            .retain(|&symbol| symbol == Symbol::Heartbeat || message_kinds(symbol).is_empty());
+            .retain(|symbol| present.contains(symbol) && is_drawn(symbol));
+        key.has_votes &= has_election(present);
         key
     }
 
-    /// The least width at which the whole key fits on one line.
-    pub(super) fn width(&self, font: Font) -> f64 {
-        self.symbols
-            .iter()
-            .map(|&symbol| self.build_item(symbol, font).width() + BETWEEN_ITEMS)
-            .sum()
+    /// Leaves out what a ring labels itself, or is too small to draw. Heartbeats never have words.
+    pub(super) fn for_ring(&self, ring: &Ring) -> Key {
+        let mut key = self.clone();
+        key.symbols.retain(|&symbol| match symbol {
+            Symbol::Copies => ring.detail > Detail::Mini,
+            Symbol::Heartbeat => true,
+            _ => !ring.has_words() || !is_message(symbol),
+        });
+        key
     }
 
-    /// Draws the key in centered rows. If they don't all fit, the least needed are left out.
-    pub(super) fn marks(&self, area: Rect, font: Font) -> Vec<Mark> {
-        let mut listed = self.clone();
-        listed.symbols.retain(|symbol| !self.absent.contains(symbol));
-        let rows = listed.balanced_rows(area, font);
-        let height = area.height / rows.len() as f64;
-        let mut marks = Vec::new();
-        for (nth, row) in rows.into_iter().enumerate() {
-            let mut left = Point::new(
-                area.center().x - row_width(&row) / 2.0,
-                area.top + (nth as f64 + 0.5) * height,
-            );
-            for item in row {
-                item.draw(left, &mut marks);
-                left.x += item.width() + BETWEEN_ITEMS;
+    /// Draws the most needed items that fit, centered in a row.
+    pub(super) fn marks(&self, row: Rect, font: Font) -> Vec<Mark> {
+        // The small excess keeps a rounding error from costing the row.
+        if row.height + 0.01 < FOOTER_ROW {
+            return Vec::new();
+        }
+        let mut items = Vec::new();
+        let mut width = -BETWEEN_ITEMS;
+        for &symbol in &self.symbols {
+            let item = self.build_item(symbol, font);
+            if width + BETWEEN_ITEMS + item.width() > row.width {
+                break;
             }
+            width += BETWEEN_ITEMS + item.width();
+            items.push(item);
+        }
+        items.sort_by_key(|item| item.symbol);
+
+        let mut marks = Vec::new();
+        let mut left = row.center() - Point::new(width / 2.0, 0.0);
+        for item in items {
+            item.draw(left, &mut marks);
+            left.x += item.width() + BETWEEN_ITEMS;
         }
         marks
-    }
-
-    /// Finds the narrowest rows that hold every item, which spreads the items evenly. Tries widths from half of the
-    /// area to all of it.
-    fn balanced_rows(&self, area: Rect, font: Font) -> Vec<Vec<Item>> {
-        const STEPS: u32 = 20;
-        for step in STEPS / 2..=STEPS {
-            let width = area.width * f64::from(step) / f64::from(STEPS);
-            let rows = self.fill_rows(Rect { width, ..area }, font);
-            if rows.iter().flatten().count() == self.symbols.len() {
-                return rows;
-            }
-        }
-        let Some(dropped) = Symbol::DISPENSABLE
-            .into_iter()
-            .find(|symbol| self.symbols.contains(symbol))
-        else {
-            return self.fill_rows(area, font);
-        };
-        let mut shorter = self.clone();
-        shorter.symbols.retain(|&symbol| symbol != dropped);
-        shorter.balanced_rows(area, font)
-    }
-
-    /// Fills the rows in order. The items that don't fit into the last row are left out.
-    fn fill_rows(&self, area: Rect, font: Font) -> Vec<Vec<Item>> {
-        let mut items = self
-            .symbols
-            .iter()
-            .map(|&symbol| self.build_item(symbol, font))
-            .peekable();
-        // The small excess keeps a rounding error from costing a row.
-        let row_count = (area.height / FOOTER_ROW + 0.01) as usize;
-        let mut rows = vec![Vec::new(); row_count];
-        for row in &mut rows {
-            while let Some(item) = items.next_if(|item| row_width(row) + BETWEEN_ITEMS + item.width() <= area.width) {
-                row.push(item);
-            }
-        }
-        rows
     }
 
     fn build_item(&self, symbol: Symbol, font: Font) -> Item {
@@ -159,8 +127,7 @@ impl Key {
 
     /// The glyphs that come before a symbol's meaning.
     fn signs(&self, symbol: Symbol) -> Vec<Glyph> {
-        let TermColor { line, fill } = term_color(self.term);
-        let colors = [line, fill];
+        let colors @ [color, _] = self.sample_colors();
         let entry = |state| Chip {
             colors,
             ..Chip::blank(state, ENTRY_WIDTH, ENTRY_HEIGHT)
@@ -176,6 +143,11 @@ impl Key {
                 differs: true,
                 ..entry(EntryState::Unknown)
             })),
+            Symbol::Copies => glyphs.push(Glyph::Pip {
+                state: VoteState::Granted,
+                size: tenths(PIP_SIZE),
+                color,
+            }),
             Symbol::SlowLink | Symbol::AlteredLink => glyphs.push(Glyph::Plate(Plate {
                 size: LINK_SIZE.map(tenths),
                 radius: tenths(LINK_CORNER_RADIUS),
@@ -188,6 +160,12 @@ impl Key {
             _ => {}
         }
         glyphs
+    }
+
+    /// The line and the fill of a sample. Among several terms, any term's color would seem to be what the key explains.
+    fn sample_colors(&self) -> [Shade; 2] {
+        let of_term = |TermColor { line, fill }| [line, fill];
+        self.term.map(term_color).map_or([INK, PANEL], of_term)
     }
 
     /// A message's icon, without a label or a term's color.
@@ -205,6 +183,8 @@ impl Key {
             Symbol::Lost => words::key_lost(),
             Symbol::Kept => words::key_kept(),
             Symbol::Differs => words::key_differs(),
+            Symbol::Copies if self.has_votes => words::key_vote_or_copy(),
+            Symbol::Copies => words::key_copy(),
             Symbol::SlowLink => words::key_slow_link(),
             Symbol::AlteredLink => words::key_altered_link(),
             Symbol::Timer => words::key_timer(),
@@ -218,20 +198,22 @@ impl Key {
     }
 }
 
-/// The term of the newest entry, whose color is sure to be in the picture.
-fn sample_term(scene: &Scene, layers: Layers) -> u64 {
-    let last_terms = scene
-        .logs
-        .iter()
-        .filter_map(|log| Some(log.entry(log.last_index())?.term));
-    last_terms.max().filter(|_| layers.has(Layer::Terms)).unwrap_or(1)
+fn all_symbols(scene: &Scene) -> &[Symbol] {
+    scene.cast().map_or(&Symbol::USUAL, |cast| &cast.symbols)
 }
 
-/// Whether a ring with these layers can show a symbol.
+fn has_election(symbols: &[Symbol]) -> bool {
+    let is_of_election = |symbol: &Symbol| matches!(symbol, Symbol::VoteRequest | Symbol::Vote | Symbol::PreVote);
+    symbols.iter().any(is_of_election)
+}
+
+/// Whether a ring with these layers can show a symbol, and explains it.
 fn can_appear(symbol: Symbol, scene: &Scene, layers: Layers) -> bool {
     let is_trace = scene.trace.is_some();
     let has_logs = layers.has(Layer::Logs) && scene.servers.len() <= SERVERS_MAX;
     match symbol {
+        _ if !layers.has(Layer::Key) => false,
+        Symbol::Copies => layers.has(Layer::Copies) && scene.servers.len() <= SERVERS_MAX,
         Symbol::Committed | Symbol::Uncommitted => has_logs && layers.has(Layer::Commits),
         Symbol::Differs | Symbol::NotDurable | Symbol::Kept => has_logs && layers.has(Layer::Details),
         Symbol::Lost => layers.shows_losses(),
@@ -251,19 +233,23 @@ impl Picture {
         let symbols = [
             (has_commits && logs().any(LogRow::has_committed)).then_some(Symbol::Committed),
             (has_commits && logs().any(LogRow::has_uncommitted)).then_some(Symbol::Uncommitted),
-            (self.layers.has(Layer::Details) && logs().any(LogRow::has_unsaved)).then_some(Symbol::NotDurable),
             (has_conflict && self.layers.has(Layer::Details)).then_some(Symbol::Differs),
+            (self.layers.has(Layer::Details) && logs().any(LogRow::has_unsaved)).then_some(Symbol::NotDurable),
             logs().any(|log| log.crashed).then_some(Symbol::Kept),
         ];
         let key = Key {
             symbols: symbols.into_iter().flatten().collect(),
-            absent: Vec::new(),
-            term: sample_term(scenes[0], self.layers),
+            term: LogRow::only_term(logs(), self.layers),
+            has_votes: false,
             has_routine_replies: false,
             lang: self.locale.lang,
         };
         key.marks(row, Font::regular(13.0))
     }
+}
+
+pub(super) fn is_message(symbol: Symbol) -> bool {
+    !message_kinds(symbol).is_empty()
 }
 
 /// The messages whose signs stand for a symbol.
@@ -280,7 +266,6 @@ fn message_kinds(symbol: Symbol) -> &'static [MessageKind] {
 }
 
 /// A symbol's signs, followed by its meaning.
-#[derive(Clone)]
 struct Item {
     symbol: Symbol,
     glyphs: Vec<Glyph>,
@@ -317,27 +302,8 @@ impl Item {
     }
 }
 
-fn row_width(row: &[Item]) -> f64 {
-    row.iter().map(|item| item.width() + BETWEEN_ITEMS).sum::<f64>() - BETWEEN_ITEMS
-}
-
 impl Picture {
     pub fn key_marks(&self) -> &[Mark] {
         &self.key.marks
-    }
-
-    /// Lays out the key with the symbols of all steps. Returns its symbols and the number of meanings that fit.
-    pub fn measure_whole_key(&self) -> (Vec<Symbol>, usize) {
-        let Picture { ring, key, .. } = self;
-        let mut whole = if ring.has_words() {
-            key.source.without_message_signs()
-        } else {
-            key.source.clone()
-        };
-        whole.absent.clear();
-        let marks = whole.marks(key_area(ring), key_font(ring));
-        let is_meaning =
-            |mark: &&Mark| matches!(mark, Mark::Stamp { glyph, .. } if matches!(glyph, Glyph::Text { .. }));
-        (whole.symbols, marks.iter().filter(is_meaning).count())
     }
 }

@@ -86,7 +86,7 @@ pub use still::{Arrangement, Still};
 pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_height};
 
 use playground_model::zones::ZoneView;
-use playground_model::{Highlight, Layer, Layers, Scene};
+use playground_model::{EffectKind, Highlight, Layer, Layers, Scene, Symbol};
 
 use crate::layout::{Font, NAME_FONT_MIN, Rect, Ring, RingSpec, ZoneSpec};
 use crate::palette::{TermColor, term_color};
@@ -163,12 +163,7 @@ impl Picture {
     /// Seating the servers is expensive, so a `known` ring is kept if only the key has changed.
     fn lay_out(scene: &Scene, size: (f64, f64), layers: Layers, locale: Locale, known: Option<&Rc<Ring>>) -> Picture {
         let key = Key::new(scene, layers, locale.lang);
-        // The layout and the key depend on each other. The ring reserves room for the key, but if the ring is large
-        // enough to label its messages, the key need not explain their symbols. So the layout gets the widths of both
-        // the full and the short key, and the key is chosen afterward.
-        let short_key = key.without_message_signs();
-        let key_widths = [key.width(KEY_FONT), short_key.width(KEY_FONT)];
-        let spec = ring_spec(scene, size, layers, locale, key_widths);
+        let spec = ring_spec(scene, size, layers, locale);
         let ring = match known {
             Some(ring) if ring.spec == spec => Rc::clone(ring),
             _ => Rc::new(Ring::new(spec)),
@@ -201,9 +196,21 @@ impl Picture {
 
     /// Leaves only the marks of the stop in the key, if the scene is at one. An image has no later steps to hold still
     /// for.
-    fn reduce_key_to_stop(&mut self, scene: &Scene) {
+    fn reduce_key_to_stop(&mut self, scene: &Scene, clock: Clock) {
         let Some(present) = scene.symbols_at_stop() else { return };
-        let source = self.key.source.reduced_to(present);
+        let has_loss = self
+            .visible_effects(scene, clock)
+            .any(|(effect, _)| matches!(effect.kind, EffectKind::Lost { .. }));
+        // The cast does not know which messages the caption leaves out.
+        let is_drawn = |symbol: &Symbol| match *symbol {
+            Symbol::Lost => has_loss,
+            symbol if key::is_message(symbol) => scene
+                .messages
+                .iter()
+                .any(|shown| Symbol::of_message(shown) == Some(symbol)),
+            _ => true,
+        };
+        let source = self.key.source.reduced_to(present, is_drawn);
         let marks = key_marks(&source, &self.ring, footer::key_area(&self.ring));
         self.key = Rc::new(DrawnKey { source, marks });
     }
@@ -213,7 +220,7 @@ impl Picture {
     pub fn updated(&self, scene: &Scene, size: (f64, f64), layers: Layers, locale: impl Into<Locale>) -> Picture {
         let locale = scene.locale(locale);
         let has_same_layout = Key::new(scene, layers, locale.lang) == self.key.source
-            && ring_spec(scene, size, layers, locale, self.ring.spec.key_widths) == self.ring.spec;
+            && ring_spec(scene, size, layers, locale) == self.ring.spec;
         let picture = if has_same_layout {
             Picture {
                 layers,
@@ -282,12 +289,7 @@ impl Picture {
 }
 
 fn key_marks(key: &Key, ring: &Ring, area: Rect) -> Vec<Mark> {
-    let font = key_font(ring);
-    if ring.has_words() {
-        key.without_message_signs().marks(area, font)
-    } else {
-        key.marks(area, font)
-    }
+    key.for_ring(ring).marks(area, key_font(ring))
 }
 
 fn key_font(ring: &Ring) -> Font {
@@ -301,13 +303,7 @@ fn has_heavy_workload(scene: &Scene) -> bool {
 }
 
 /// Everything that the layout depends on. Equal specs give equal rings, which [`Picture::updated`] relies on.
-fn ring_spec(
-    scene: &Scene,
-    (width, height): (f64, f64),
-    layers: Layers,
-    locale: Locale,
-    key_widths: [f64; 2],
-) -> RingSpec {
+fn ring_spec(scene: &Scene, (width, height): (f64, f64), layers: Layers, locale: Locale) -> RingSpec {
     let zone = |zone: &ZoneView| ZoneSpec {
         first: zone.first,
         last: zone.last,
@@ -325,7 +321,7 @@ fn ring_spec(
         has_long_writes: !has_heavy_workload(scene) && !scene.write_labels().all(writes::is_short),
         has_footer: layers.has(Layer::Key) || warns_of_lost_majority,
         has_status: footer::shows_voters(scene, layers) || (warns_of_lost_majority && will_lose_majority),
-        key_widths,
+        has_key: Key::needs_row(scene, layers),
         has_warning: warns_of_lost_majority,
         name_width: widest_given_name(locale),
         is_busy: has_heavy_workload(scene) || cast.is_some_and(|cast| cast.is_busy),

@@ -138,7 +138,7 @@ impl Still {
         let scene = &self.layers.ring_of(scene);
         let mut picture = self.picture(scene);
         if !self.is_frame {
-            picture.reduce_key_to_stop(scene);
+            picture.reduce_key_to_stop(scene, Clock::at(now_us));
         }
         let colors = self.colors;
         let margin = self.margin() / picture.ring.scale;

@@ -171,6 +171,9 @@ crate::texts! {
     key_committed = "committed", "已提交";
     key_uncommitted = "commit unknown", "未确认提交";
     key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";
+    /// One of the dots beside a leader.
+    key_copy = "server with a copy", "已有副本的节点";
+    key_vote_or_copy = "vote or copy", "选票或副本";
     key_heartbeat = "heartbeat", "心跳";
     not_known_to_be_committed = "not known to be committed", "尚未确认提交";
     election_timer = "election timer", "选举定时器";

@@ -6,11 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use playground_model::example::Stop;
-use playground_model::{Cargo, Cast, EffectKind, EntryState, EntryView, MessageView, Role, Symbol};
+use playground_model::{Cargo, Cast, Copies, EffectKind, EntryState, EntryView, MessageView, Outlook, Role, Symbol};
 use raft_core::NodeId;
 use raft_scenario::Play;
 use raft_sim::{Command, EventKind, Moment, Server, Timeline, World};
 
+use super::copies::copies;
 use super::effects::effects;
 use super::in_flight::in_flight;
 use super::links::links;
@@ -147,9 +148,7 @@ fn add_symbols(timeline: &Timeline, messages: &[MessageView], symbols: &mut BTre
     for message in messages {
         match &message.cargo {
             Cargo::Entry(_, entry) => add_entry_symbols(entry, symbols),
-            // An acknowledgment that tells the leader nothing new.
-            Cargo::NoNews => symbols.extend([Symbol::Heartbeat]),
-            _ => symbols.extend(Symbol::of_message(message.kind)),
+            _ => symbols.extend(Symbol::of_message(message)),
         }
     }
 
@@ -164,7 +163,17 @@ fn add_symbols(timeline: &Timeline, messages: &[MessageView], symbols: &mut BTre
     for entry in tails(world).iter().flat_map(|tail| &tail.entries) {
         add_entry_symbols(entry, symbols);
     }
+    if copies(world, &situation_at(timeline).leaders).iter().any(has_dots) {
+        symbols.insert(Symbol::Copies);
+    }
     symbols.extend(link_symbol(world));
+}
+
+/// Whether a leader shows a dot for each copy. It does not for a no-op that it commits without trouble.
+fn has_dots(copies: &Copies) -> bool {
+    let is_no_op = copies.entry.as_ref().is_some_and(EntryView::is_no_op);
+    let is_routine = is_no_op && copies.outlook != Outlook::OldTerm && !copies.is_stranded;
+    !is_routine && !copies.tally.groups.is_empty()
 }
 
 /// The symbol for the links that are drawn thick because they have their own settings, if there are any.

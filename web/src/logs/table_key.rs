@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_session::model::{Layer, Layers, LogRow};
+use playground_session::palette::term_class;
 use playground_text::{Locale, picture};
 use yew::prelude::*;
 
@@ -20,18 +21,19 @@ pub(crate) fn view((rows, layers, locale): &(Rc<[LogRow]>, Layers, Locale)) -> H
             "dashed",
             picture::key_uncommitted(),
         ),
+        (has_conflict, "flagged", picture::key_differs()),
         (
             layers.has(Layer::Details) && rows.iter().any(LogRow::has_unsaved),
             "dotted",
             picture::key_not_durable(),
         ),
-        (has_conflict, "flagged", picture::key_differs()),
         (rows.iter().any(|row| row.crashed), "faint", picture::key_kept()),
     ];
     let shown = items.into_iter().filter(|(is_shown, ..)| *is_shown);
+    let term = LogRow::only_term(rows.iter(), *layers);
     // Screen readers get each entry's state from its label.
     html! {
-        <ul class="table-key" aria-hidden="true">
+        <ul class={classes!("table-key", term.map_or("of-several-terms", term_class))} aria-hidden="true">
             { for shown.map(|(_, class, meaning)| html! { <li {class}>{ meaning.text(*locale) }</li> }) }
         </ul>
     }

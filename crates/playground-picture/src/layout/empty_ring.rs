@@ -6,16 +6,12 @@ use super::{Detail, FOOTER_ROW, Point, Rect, Ring, RingSpec};
 /// The space between the footer and the bottom of the frame.
 const FOOTER_GAP: f64 = 2.0;
 
-/// The most footer rows for the key, the picture's legend.
-const KEY_ROWS_MAX: f64 = 2.0;
-/// From this width in pixels on, as on a laptop, the key has only one row.
-const ONE_ROW_WIDTH: f64 = 800.0;
-
 /// Lays out the frame and the footer at one size. The seats and everything around them are still to be placed.
 pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> Ring {
     let frame = Rect::new(0.0, 0.0, spec.width.max(1.0) / scale, spec.height.max(1.0) / scale);
     let width = frame.width - 2.0 * MARGIN;
-    let key_rows = count_key_rows(&spec, detail, width);
+    // The smallest cards have no notes, so the key's row shows the tallies instead.
+    let key_rows = f64::from(spec.has_key || detail == Detail::Mini);
     // The status line takes one more row. If the spec asks for a footer, it gets at least one row.
     let rows = (key_rows + f64::from(spec.has_status)).max(f64::from(spec.has_footer));
     let footer = Rect::new(
@@ -42,23 +38,6 @@ pub(super) fn ring_without_seats(spec: RingSpec, detail: Detail, scale: f64) -> 
         clients: Vec::new(),
         routes: Default::default(),
     }
-}
-
-/// The number of rows that the key takes in a footer of this width.
-fn count_key_rows(spec: &RingSpec, detail: Detail, width: f64) -> f64 {
-    // The smallest cards have no notes, so the footer shows the tallies instead.
-    if detail == Detail::Mini {
-        return 1.0;
-    }
-    // Messages with text labels explain themselves, so the key can leave out their symbols.
-    let [with_symbols, without_symbols] = spec.key_widths;
-    let key_width = if spec.has_words(detail) {
-        without_symbols
-    } else {
-        with_symbols
-    };
-    let rows_max = if spec.width >= ONE_ROW_WIDTH { 1.0 } else { KEY_ROWS_MAX };
-    (key_width / width).ceil().min(rows_max)
 }
 
 /// The direction of each server from the hub. If `is_turned` is set, the first two servers straddle the top.

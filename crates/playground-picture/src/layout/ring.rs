@@ -42,8 +42,8 @@ pub struct RingSpec {
     pub has_warning: bool,
     /// The width of the longest name that an author or a trace has given, in [`NAME_FONT_MIN`].
     pub name_width: f64,
-    /// The width of the key (the picture's legend) on one line: with the symbols for messages, and without them.
-    pub key_widths: [f64; 2],
+    /// Whether the footer has a line for the key, the picture's legend.
+    pub has_key: bool,
     /// Whether there can be so many messages that they have no room for words.
     pub is_busy: bool,
     /// How many clients are expected, not counting automatic ones. With none, the picture has no clients.

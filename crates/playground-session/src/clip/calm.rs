@@ -1,12 +1,11 @@
 //! Leaves the cluster's routine out of a figure's still. Heartbeats and timers make sense in motion, but in a still
 //! they only distract from what the caption is about.
 
-use playground_model::{Cargo, Layer, Layers, MessageKind, MessageView, Scene};
+use playground_model::{Layer, Layers, MessageView, Scene};
 
 /// The layers for a still of a scene. An author who has chosen among the kinds of messages gets exactly that choice.
 pub(super) fn calm_layers(mut layers: Layers, scene: &Scene) -> Layers {
-    let kinds = [Layer::Heartbeats, Layer::Entries, Layer::Replies, Layer::Elections];
-    if !kinds.into_iter().all(|kind| layers.has(kind)) {
+    if layers.has_chosen_messages() {
         return layers;
     }
 
@@ -14,14 +13,14 @@ pub(super) fn calm_layers(mut layers: Layers, scene: &Scene) -> Layers {
     if scene.leader.is_some() && !layers.has(Layer::Countdowns) {
         layers = layers.without("timers").unwrap_or(layers);
     }
+    // A caption decides for itself which messages stay.
+    if scene.caption_at_rest().is_some() {
+        return layers;
+    }
     let has_requests = layers.has(Layer::Requests) && !scene.requests.is_empty();
-    if has_requests || !scene.messages.iter().all(is_routine) {
+    if has_requests || !scene.messages.iter().all(MessageView::is_routine) {
         layers.without("heartbeats").unwrap_or(layers)
     } else {
         layers.without_messages()
     }
-}
-
-fn is_routine(message: &MessageView) -> bool {
-    message.kind == MessageKind::Heartbeat || message.cargo == Cargo::NoNews
 }

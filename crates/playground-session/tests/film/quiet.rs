@@ -11,7 +11,8 @@ use playground_text::Lang;
 use super::passages::watch_script;
 use super::subjects::{LAPTOP, at_rest, texts};
 use super::viewer::watch;
-use super::{at_stop, watch_after};
+use super::{at_stop, open_at, watch_after};
+use crate::authoring::played;
 
 /// The words on the servers' cards and on the canvas.
 fn words(scene: &Rc<Scene>, layers: Layers, now_us: u64) -> Vec<String> {
@@ -32,19 +33,86 @@ fn mentions(session: &mut Session, layers: &str, wanted: &str) -> bool {
     words.iter().any(|text| text.contains(wanted))
 }
 
-#[test]
-fn messages_that_have_receded_stay_so_at_the_caption_unless_it_points_at_them() {
-    let scene = at_stop("keep-timer-on-denied-vote", 0).scene();
-    let kinds: Vec<_> = scene
-        .in_flight()
-        .map(|message| (message.kind, scene.recedes(message)))
-        .collect();
-    assert_eq!(kinds, [(MessageKind::Heartbeat, true); 2]);
+/// The messages in the ring, none of which may be faint.
+fn shown_messages(session: &mut Session, layers: Layers) -> Vec<MessageKind> {
+    let scene = layers.ring_of(&session.scene());
+    assert!(!scene.in_flight().any(|message| scene.recedes(message)));
+    scene.in_flight().map(|message| message.kind).collect()
+}
 
-    // The caption is about the late message.
-    let scene = at_stop("truncate-only-on-conflict", 0).scene();
-    let mut clear = scene.in_flight().filter(|message| !scene.recedes(message));
-    assert!(clear.any(|message| matches!(message.kind, MessageKind::Entries(_)) && message.to == 2));
+/// A caption right after a handover, while votes, no-ops and rejections are in flight.
+fn after_transfer(caption: &str) -> Session {
+    let script = format!(
+        "version: 2\ntitle: Handover\nleader: S1\nat 0 ms: write x=1 by c1 to S1\nwhen everybody has x=1\n\
+         +20 ms: transfer leadership to S2\nwhen S2 leads\n  say: {caption}\n  look at S1, S2"
+    );
+    open_at(Rc::new(played(&script).example), 0)
+}
+
+#[test]
+fn a_caption_leaves_out_the_messages_that_it_is_not_about() {
+    let mut session = after_transfer("S2 has taken over from S1.");
+    assert!(session.scene().messages.len() > 4);
+    assert_eq!(shown_messages(&mut session, Layers::DEFAULT), []);
+
+    // The reader who looks for them finds them.
+    session.update(Action::NextMessage { back: false });
+    assert_eq!(shown_messages(&mut session, Layers::DEFAULT).len(), 1);
+
+    let mut session = at_stop("keep-timer-on-denied-vote", 0);
+    assert_eq!(shown_messages(&mut session, Layers::DEFAULT), []);
+    let chosen = Layers::parse("roles heartbeats").unwrap();
+    assert_eq!(shown_messages(&mut session, chosen), [MessageKind::Heartbeat; 2]);
+}
+
+#[test]
+fn a_rejection_for_a_leader_that_has_stepped_down_stays_only_if_the_caption_speaks_of_it() {
+    let rejections = |caption: &str| {
+        let script = format!(
+            "version: 2\ntitle: Stale\nleader: S1\nat 0 ms: isolate S1; time out S2\nwhen S2 leads\n\
+             +50 ms: pause S2; heal\nwhen S1 is a follower\n  say: {caption}\n  look at S1"
+        );
+        let mut session = open_at(Rc::new(played(&script).example), 0);
+        shown_messages(&mut session, Layers::DEFAULT).contains(&MessageKind::Rejected)
+    };
+    assert_eq!(
+        ["S1 steps down.", "The others reject S1.", "其他节点拒绝了 S1。"].map(rejections),
+        [false, true, true]
+    );
+}
+
+#[test]
+fn a_caption_keeps_the_messages_that_it_is_about() {
+    use MessageKind as M;
+    for caption in ["The new leader sends a no-op.", "新 Leader 发出 AppendEntries。"] {
+        assert_eq!(
+            shown_messages(&mut after_transfer(caption), Layers::DEFAULT),
+            [M::Entries(1); 4]
+        );
+    }
+    for (id, step, kind) in [
+        ("truncate-only-on-conflict", 1, M::Entries(1)),
+        ("giving-way", 1, M::Entries(1)),
+        ("check-previous-entry", 1, M::Entries(1)),
+        ("heartbeat-timeout", 1, M::Heartbeat),
+        ("heartbeat-finds-a-gap", 2, M::Rejected),
+        ("way-of-a-request", 2, M::Accepted),
+        ("distant-majority", 2, M::Accepted),
+        ("all-at-once", 2, M::Accepted),
+        ("match-vote-term", 1, M::VoteGranted),
+        ("persist-vote", 1, M::VoteRequest),
+        ("paused-leader", 2, M::VoteRequest),
+        ("equal-logs-may-win", 1, M::VoteDenied),
+        ("not-transitive-with-pre-vote", 2, M::PreVoteDenied),
+        ("turned-away", 1, M::Request),
+        ("keep-matching-suffix", 1, M::Snapshot),
+    ] {
+        for lang in [Lang::En, Lang::Zh] {
+            let mut session = open_at(library(lang).find(id).unwrap(), step - 1);
+            let shown = shown_messages(&mut session, Layers::DEFAULT);
+            assert!(shown.contains(&kind), "{id}, step {step} in {lang:?}: {shown:?}");
+        }
+    }
 }
 
 #[test]

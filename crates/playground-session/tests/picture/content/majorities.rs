@@ -10,7 +10,7 @@ use playground_session::session::{Action, Session};
 use playground_session::view::library;
 use playground_text::Lang;
 
-use super::{REPAIR, START, after_start, assert_says, picture, step_until, texts};
+use super::{REPAIR, START, after_start, assert_says, picture, step_until, texts, texts_with};
 use crate::picture::{draw, session_at, still, words};
 
 /// Whether the title row of the leader's card has a tally, which is drawn as one dot ("pip") per voter.
@@ -37,7 +37,7 @@ fn mentions_majority(session: &mut Session) -> bool {
 #[test]
 fn a_write_gets_a_tally_but_a_no_op_does_not() {
     for ms in 10..100 {
-        let texts = texts(&mut after_start("", ms));
+        let texts = texts_with(&mut after_start("", ms), "-key");
         assert!(!texts.iter().any(|text| text.contains("cop")), "{ms} ms: {texts:?}");
     }
     assert!(!leader_shows_tally(&mut after_start("", 99)));
