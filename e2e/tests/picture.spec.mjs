@@ -98,10 +98,8 @@ test("a frame of a released height shows the whole playground, also with details
   await page.setViewportSize({ width: 720, height: 424 });
   const playground = await openWithWrite(page, "embed.html?seed=7");
   await expect(playground.button(t("controls.play"))).toBeInViewport({ ratio: 1 });
-  await playground.host.locator(".ring .tray").nth(1).click();
-  const details = await playground.host.locator(".details").boundingBox();
-  const ring = await playground.host.locator(".ring").boundingBox();
-  expect(ring.x + ring.width).toBeLessThanOrEqual(details.x);
+  await playground.label(2).click();
+  await expect(playground.host.locator(".details")).toBeInViewport({ ratio: 1 });
   await expect(playground.button(t("controls.play"))).toBeInViewport({ ratio: 1 });
 });
 

@@ -72,6 +72,8 @@ class TabStop {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
+    // A reader who already uses the keys needs no hint about them.
+    if (event.key !== "Tab" && event.key !== "Shift") this.#mount.dataset.typed = "";
     if (event.target !== this.#root) return;
     if (event.key === "Tab" && !event.shiftKey) {
       this.#skipControls();
@@ -112,7 +114,10 @@ class TabStop {
    * @param {FocusEvent} event
    */
   #onFocusOut({ relatedTarget }) {
-    if (relatedTarget instanceof Node && !this.#mount.contains(relatedTarget)) delete this.#mount.dataset.clicked;
+    if (relatedTarget instanceof Node && !this.#mount.contains(relatedTarget)) {
+      delete this.#mount.dataset.clicked;
+      delete this.#mount.dataset.typed;
+    }
     setTimeout(() => (this.#isInside &&= this.#element.matches(":focus-within")));
   }
 

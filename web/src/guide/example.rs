@@ -54,7 +54,11 @@ pub(crate) fn view(props: &Props) -> Html {
     let Props { open, ui, .. } = props;
     let example = &open.example;
     // `example.css` styles the panel by these classes.
-    let class = classes!("example", open.has_left.then_some("left"));
+    let class = classes!(
+        "example",
+        open.has_left.then_some("left"),
+        open.is_tour().then_some("tour")
+    );
     let has_text = open.stop().is_some() || open.answer.is_some();
     let text_class = classes!("said", has_text.then_some("told"),);
     html! {

@@ -375,6 +375,7 @@ impl Page<'_> {
             zones: scene.zones.clone(),
             selection: scene.selection,
             marked: scene.marked,
+            is_figure: self.layout() == Layout::Figure && !self.is_phone_figure(),
             is_puzzle: open.is_some_and(|open| open.kind == ExampleKind::Puzzle),
             ui: ui.clone(),
         }

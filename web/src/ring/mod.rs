@@ -42,6 +42,8 @@ pub(crate) struct Props {
     pub(crate) selection: Selection,
     /// The server that shortcuts apply to.
     pub(crate) marked: Option<u64>,
+    /// In a figure, a click on a log is more often a slip than a wish for the server's details.
+    pub(crate) is_figure: bool,
     pub(crate) is_puzzle: bool,
     pub(crate) ui: Ui,
 }
@@ -73,6 +75,7 @@ pub(crate) fn view(props: &Props) -> Html {
         server: server.clone(),
         selected: props.marked == Some(server.id),
         tab_stop: server.id == tab_stop,
+        selects_by_log: !props.is_figure,
         ui: ui.clone(),
     };
 

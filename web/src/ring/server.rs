@@ -25,10 +25,12 @@ pub(crate) struct Props {
     pub(crate) selected: bool,
     /// Whether this server is the ring's tab stop. The arrow keys reach the others.
     pub(crate) tab_stop: bool,
+    /// Whether a click on its log selects it.
+    pub(crate) selects_by_log: bool,
     pub(crate) ui: Ui,
 }
 
-/// A server without its labels. A click on its shape crashes or restarts it, and a click on its log selects it.
+/// A server without its labels. A click on its shape crashes or restarts it.
 pub(crate) fn view(props: &Props) -> Html {
     let Props {
         picture, server, ui, ..
@@ -51,6 +53,10 @@ pub(crate) fn view(props: &Props) -> Html {
     let class = server_classes(server, props.selected);
     // The canvas draws the tray, so only its hit area is here.
     let tray = ring.seat(id).card.map(|card| card.log).filter(|log| log.height > 0.0);
+    let on_select = props
+        .selects_by_log
+        .then(|| ui.click(Action::Select(Selection::Server(id))));
+    let tray_class = classes!("tray", props.selects_by_log.then_some("selects"));
     html! {
         <g {class}>
             <g
@@ -71,7 +77,7 @@ pub(crate) fn view(props: &Props) -> Html {
                 { shapes::group("outline", &picture.server(server)) }
                 <title>{ tooltip(server, layers, ui.locale) }</title>
             </g>
-            <g class="tray" onclick={ui.click(Action::Select(Selection::Server(id)))}>{ tray.map(shapes::hit_area) }</g>
+            <g class={tray_class} onclick={on_select}>{ tray.map(shapes::hit_area) }</g>
             { vote_hit_areas(picture, server, ui) }
         </g>
     }
