@@ -56,8 +56,8 @@ crate::texts! {
     // Numbers, values and lists.
     no_comma = "write \"1000\" for one thousand and \"0.5\" for one half", "一千写作“1000”，一半写作“0.5”";
     no_separator = "write \"10000\" for ten thousand", "一万写作“10000”";
-    one_word = "a value must be one word, as in \"x=hello-world\"", "值只能是一个词，如“x=hello-world”";
-    quote_key = "a key or a value with punctuation needs quotation marks", "键或值中有标点时，要加上引号";
+    quote_data = "a key or a value with spaces, brackets or any of , ; = # | ' < > // needs quotes, as in x=\"a, b\"",
+        "键或值中有空格、括号或 , ; = # | ' < > // 时，要加上引号，如 x=\"a, b\"";
     separate_servers = "separate servers with commas, like \"S1, S2\"", "节点之间用逗号隔开，如“S1, S2”";
 
     // Settings.

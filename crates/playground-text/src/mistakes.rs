@@ -72,6 +72,7 @@ crate::texts! {
         "这种消息不可能有这样的发送方、接收方或内容";
     subject_is_endpoint = "the condition's subject is already at this end of the message",
         "消息的这一端就是条件的主语，不能再写别的节点";
+    value_ends(value: &str) = "the value is only \"{value}\", and a comment follows it", "值只到“{value}”为止，后面的部分成了注释";
     unused_key(word: &str) = "\"{word}\" is not a key that the script uses; if it is meant as a key, put it in quotes",
         "脚本没有用到“{word}”这个键；如果它确实是键，请加上引号";
     swallowed_action(action: &str) =

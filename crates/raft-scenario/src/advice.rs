@@ -35,7 +35,6 @@ const ADVICE: &[(&[&str], Advice)] = &[
     (&["resume the disk"], Examples(&["unstall the disk of S1"])),
     (&["set x=1", "put x=1", "c# writes"], Examples(&["write x=1", "write x=1 by c2"])),
     (&["write x=1 x=1", "write x=1 and x=1"], Examples(&["write x=1; write y=2"])),
-    (&["write _ /", "write _ .", "read _ /"], Hint(hints::quote_key)),
     (&["say"], Examples(&["at 0 ms: say: …"])),
     (&["drop #"], Examples(&["loss 10 %"])),
     (&["messages between"], Examples(&["drop every message from S1 to S2; drop every message from S2 to S1"])),

@@ -4,9 +4,9 @@
 //! parser tries every keyword that is valid at that position, and `SourceLine` records them.
 
 use crate::error::ParseErrorKind;
-use crate::line::{Offer, PROBE};
+use crate::line::{Offer, PROBE, is_in_data};
 use crate::parse::{Parser, lines, without_byte_order_mark};
-use crate::spelling::in_ascii;
+use crate::spelling::{char_in_ascii, in_ascii};
 
 /// What can be typed at the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -26,6 +26,13 @@ pub fn completions(text_before_cursor: &str) -> Completions {
     let typed = word.trim_start_matches(|char: char| char.is_numeric() || char == '-');
     // A bare number has no completions.
     if typed.is_empty() && !word.is_empty() {
+        return Completions::default();
+    }
+    // Nor has the rest of a key or a value, like the "t" of "file=a.t". A keyword can follow a colon or "5%".
+    let before_word = &text[..text.len() - word.len()];
+    if before_word.ends_with(|char| is_in_data(char_in_ascii(char)) && !":%+~".contains(char_in_ascii(char)))
+        && !word.starts_with(char::is_numeric)
+    {
         return Completions::default();
     }
 

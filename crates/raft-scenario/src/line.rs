@@ -8,6 +8,7 @@
 //! hints come from this record, so even a failed attempt has an effect. Use [`Line::quiet_copy`] to avoid offering a
 //! keyword. A *sign* is punctuation or an arrow, like ":" or "->".
 
+mod data;
 mod errors;
 mod names;
 mod numbers;
@@ -20,6 +21,7 @@ use crate::error::{ParseError, ParseErrorKind};
 use crate::size::SizeLimit;
 use verbs::Inflection;
 
+pub(crate) use data::{is_bare_data, is_in_data};
 pub(crate) use numbers::TIME_US_MAX;
 pub(crate) use source::{PROBE, SourceLine};
 
@@ -49,6 +51,12 @@ pub(crate) struct Line<'a> {
     inflection: Inflection,
     /// Restricts how the keywords that this cursor tries are offered. `Never` in a quiet copy.
     offer: Offer,
+    /// A colon can be part of a key or a value only before this position.
+    data_colons_end: usize,
+    /// See [`Line::among_keys`].
+    is_among_keys: bool,
+    /// Whether this cursor has passed a key or a value that has signs but no quotation marks, like "9.99".
+    pub(crate) has_read_signs: bool,
 }
 
 impl<'a> Line<'a> {
@@ -180,7 +188,7 @@ impl<'a> Line<'a> {
             let is_apostrophe = follows_word && self.rest().starts_with('\'');
             if is_apostrophe
                 || self
-                    .optional(|line| line.word_of_any_length(grammar::value()))
+                    .optional(|line| line.text_of_any_length(line.peek(), grammar::value()))
                     .is_none()
             {
                 self.token();
@@ -191,8 +199,13 @@ impl<'a> Line<'a> {
 
     /// Reads the next word, or any text in quotation marks.
     pub(crate) fn word(&mut self, what: Text) -> Result<&'a str, ParseError> {
+        self.bare_or_quoted(self.peek(), what)
+    }
+
+    /// Reads any text in quotation marks, or else `bare`, which the rest of the line begins with.
+    fn bare_or_quoted(&mut self, bare: &'a str, what: Text) -> Result<&'a str, ParseError> {
         let start = *self;
-        let word = self.word_of_any_length(what)?;
+        let word = self.text_of_any_length(bare, what)?;
         if word.len() > SizeLimit::Value.bytes_max() {
             let error = start.error(ParseErrorKind::ExceedsLimit(SizeLimit::Value));
             self.source.exceeded.get_or_init(|| error.clone());
@@ -201,7 +214,7 @@ impl<'a> Line<'a> {
         Ok(word)
     }
 
-    fn word_of_any_length(&mut self, what: Text) -> Result<&'a str, ParseError> {
+    fn text_of_any_length(&mut self, bare: &'a str, what: Text) -> Result<&'a str, ParseError> {
         if self.accept_sign("'") || self.accept_sign("‘") {
             let start = *self;
             return self.read_to_closing_quote(&start, &['\'', '’']);
@@ -209,12 +222,12 @@ impl<'a> Line<'a> {
         if self.accept_sign("\"") {
             return self.read_double_quoted();
         }
-        let word = self.peek();
-        if word.is_empty() {
+        if bare.is_empty() {
             return Err(self.expected(what));
         }
-        self.skip(word.len());
-        Ok(word)
+        self.has_read_signs |= bare != self.peek();
+        self.skip(bare.len());
+        Ok(bare)
     }
 
     /// Reads what follows an opening double quote. A single word is normalized to ASCII; other text is kept as written.

@@ -244,13 +244,7 @@ impl Parser {
 
     fn begin_block(&mut self, line: Line<'_>) -> &mut Block {
         self.continuation = Continuation::Block;
-        self.script.push(Block {
-            line: line.number(),
-            text: line.whole().trim().to_string(),
-            when: When::After(0),
-            wait_us_max: None,
-            actions: Vec::new(),
-        });
+        self.script.push(Block::beginning_in(line));
         self.script.last_mut().expect("there is a block")
     }
 }

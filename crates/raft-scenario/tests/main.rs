@@ -5,6 +5,7 @@ mod changed_situations;
 mod cheat_sheet;
 mod chinese;
 mod completions;
+mod data;
 mod disks;
 mod expectations;
 mod files;

@@ -14,6 +14,8 @@ const HEADING = /^([a-z -]+|目标)(?=[:：])|^(log|term|vote|zone|timeouts) of\
 export const STEP = /^(at|when|then|after|solution)\b|^\+/i;
 const KEYWORD = /^(expect|choice|goal|look at)\b/i;
 const SERVER_OR_CLIENT = /^[sc]\d+\b/i;
+/** A key and its value, whose parts are no keywords even in `goal.max=5` or `host=s1.example.org`. */
+const DATA = /^[^\s,;=#|"“:：]+=[^\s,;#|"“:：]*/;
 /** A word, or a quotation, in which "#" does not begin a comment. */
 const WORD = /^([\w-]+|["“][^"”]*["”])/;
 export const INDENT = "    ";
@@ -41,6 +43,7 @@ const tokenizer = StreamLanguage.define({
       Object.assign(state, { isProse: true, proseIndent: stream.indentation() });
       return "keyword";
     }
+    if (stream.match(DATA)) return null;
     if (stream.match(KEYWORD)) return "keyword";
     if (stream.sol() && (stream.match(STEP) || stream.match(HEADING))) return "keyword";
     if (stream.match(SERVER_OR_CLIENT)) return "variableName";

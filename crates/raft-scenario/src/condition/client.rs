@@ -69,8 +69,13 @@ impl ClientState {
                 stale,
             });
         }
-        let hint = hints::name_answer();
-        let (key, value) = line.key_value().map_err(|error| error.with_hint(hint))?;
+        let (key, value) = line.key_value().map_err(|error| {
+            if error.hint == Some(hints::quote_data()) {
+                error
+            } else {
+                error.with_hint(hints::name_answer())
+            }
+        })?;
         let value = Some(value);
         Ok(ClientState::Told { key, value, stale })
     }

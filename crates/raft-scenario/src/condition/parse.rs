@@ -20,14 +20,16 @@ impl Condition {
     ///
     /// All of the returned conditions must hold: "A and B" gives two, while "A and B or C" gives a single `Either`.
     pub(crate) fn parse_all(line: &mut Line<'_>, is_awaited: bool) -> Result<Vec<Condition>, ParseError> {
-        let mut groups = vec![Condition::parse_group(line, is_awaited)?];
-        while line.accept("or") {
-            groups.push(Condition::parse_group(line, is_awaited)?);
-        }
-        match groups.len() {
-            1 => Ok(groups.remove(0)),
-            _ => Ok(vec![Condition::Either(groups)]),
-        }
+        line.among_keys(|line| {
+            let mut groups = vec![Condition::parse_group(line, is_awaited)?];
+            while line.accept("or") {
+                groups.push(Condition::parse_group(line, is_awaited)?);
+            }
+            match groups.len() {
+                1 => Ok(groups.remove(0)),
+                _ => Ok(vec![Condition::Either(groups)]),
+            }
+        })
     }
 
     fn parse_group(line: &mut Line<'_>, is_awaited: bool) -> Result<Vec<Condition>, ParseError> {

@@ -103,7 +103,7 @@ impl ServerState {
         }
         *line = ahead;
         let key = line.key_after_no()?;
-        let value = line.accept_sign("=").then(|| line.word(grammar::value())).transpose()?;
+        let value = line.accept_sign("=").then(|| line.value()).transpose()?;
         Ok(Some(ServerState::Value(key, value.map(Into::into))))
     }
 

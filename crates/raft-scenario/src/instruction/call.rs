@@ -32,7 +32,7 @@ impl Instruction {
             return Err(if is_explained {
                 error
             } else {
-                error.with_hint(hints::one_word())
+                error.with_hint(hints::quote_data())
             });
         }
         Ok(route.call(Operation::Write(write)))
@@ -45,7 +45,7 @@ impl Instruction {
         if line.quiet_copy().accept("locally") {
             return Err(line.expected(grammar::key()));
         }
-        let key = line.word(grammar::key())?.into();
+        let key = line.key(grammar::key())?.into();
         route.parse_clauses(line)?;
         let mode = if line.accept("locally") {
             ReadMode::Local
@@ -102,12 +102,12 @@ impl Route {
 fn parse_expected_value(line: &mut Line<'_>, key: &str) -> Result<Option<Arc<str>>, ParseError> {
     let is_unset = line.accept("no");
     let start = *line;
-    if line.word(grammar::same_key())? != key {
+    if line.key(grammar::same_key())? != key {
         return Err(start.expected(grammar::same_key()));
     }
     if is_unset {
         return Ok(None);
     }
     line.expect_sign("=")?;
-    Ok(Some(line.word(grammar::value())?.into()))
+    Ok(Some(line.value()?.into()))
 }

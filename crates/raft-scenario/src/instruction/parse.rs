@@ -89,9 +89,9 @@ impl Instruction {
             let who = ServerSelector::parse_joined(line)?;
             parse_jump(line, who)
         } else if line.accept_any(&["write", "put"]) {
-            Instruction::parse_write(line)
+            line.among_keys(Instruction::parse_write)
         } else if line.accept_any(&["read", "get"]) {
-            Instruction::parse_read(line)
+            line.among_keys(Instruction::parse_read)
         } else if let Some(request) = Instruction::parse_request(line)? {
             Ok(request)
         } else if line.accept("switch off") {

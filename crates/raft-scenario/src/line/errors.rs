@@ -118,14 +118,22 @@ impl Line<'_> {
         }
     }
 
-    /// Suggests what to write instead of the next word: advice for a known mistake, or a spelling correction.
+    /// Suggests what to write instead of the next word: quotation marks, advice for a known mistake, or a spelling
+    /// correction.
     fn hint(&self) -> Option<Text> {
         // The search is slow, and every valid line has optional parts that fail.
         if self.source.hides_errors.get() {
             return None;
         }
-        let advice = advice(&self.source.ascii[..self.at], self.rest());
-        advice.or_else(|| self.nearest_keyword().map(|meant| hints::did_you_mean(&meant)))
+        let correction = self.nearest_keyword().map(|meant| hints::did_you_mean(&meant));
+        // In "write x=1;crsh S1", the semicolon is meant as a separator.
+        let follows_semicolon = self.source.ascii[..self.at].ends_with(';');
+        if self.is_at_unquoted_signs() && !(follows_semicolon && correction.is_some()) {
+            return Some(hints::quote_data());
+        }
+        advice(&self.source.ascii[..self.at], self.rest())
+            .or(correction)
+            .or_else(|| self.is_after_unquoted_space().then(hints::quote_data))
     }
 
     /// Of the keywords that the parser has tried at this position, the one that the author has probably misspelled.

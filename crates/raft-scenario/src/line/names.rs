@@ -1,9 +1,7 @@
-//! Reads servers, clients, terms, indexes and values.
+//! Reads servers, clients, terms and indexes.
 //!
 //! A server always has a numbered name like "S2". It can also have a *given name* from the header's `names:` line. A
 //! given name that already means something in a script, like "Leader", is only displayed.
-
-use std::sync::Arc;
 
 use playground_text::{ServerNames, grammar, mistakes};
 use raft_core::session::ClientId;
@@ -175,31 +173,5 @@ impl<'a> Line<'a> {
 
     pub(crate) fn index(&mut self) -> Result<Index, ParseError> {
         self.integer(grammar::index()).map(Index)
-    }
-
-    /// Whether the script reads or writes the key that comes next.
-    pub(crate) fn is_at_used_key(&self) -> bool {
-        self.source.keys.is_used(self.peek())
-    }
-
-    /// Reads the key in "has no x". An unlikely key, as in "has no quorum", is an error if all of the script's keys are
-    /// known, and a flaw otherwise.
-    pub(crate) fn key_after_no(&mut self) -> Result<Arc<str>, ParseError> {
-        let word = self.peek();
-        if !word.is_empty() && !self.source.keys.is_plausible(word) {
-            let message = mistakes::unused_key(word);
-            if self.source.keys.is_complete {
-                return Err(self.error(ParseErrorKind::Invalid(message)));
-            }
-            self.report_flaw(message);
-        }
-        self.word(grammar::key()).map(Arc::from)
-    }
-
-    /// Reads a key and a value: "x=1".
-    pub(crate) fn key_value(&mut self) -> Result<(Arc<str>, Arc<str>), ParseError> {
-        let key = self.word(grammar::key_and_value())?;
-        self.expect_sign("=")?;
-        Ok((key.into(), self.word(grammar::value())?.into()))
     }
 }

@@ -157,6 +157,9 @@ impl<'a> SourceLine<'a> {
             at: 0,
             inflection: Inflection::default(),
             offer: Offer::Preferred,
+            data_colons_end: usize::MAX,
+            is_among_keys: false,
+            has_read_signs: false,
         };
         line.skip_space();
         line

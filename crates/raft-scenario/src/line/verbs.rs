@@ -52,7 +52,8 @@ impl Line<'_> {
             // Compare only the "is" of "isn't".
             token = &token[..gap_start - self.at];
         }
-        if is_keyword(token, keyword) || (any_tense_at == Some(self.at) && is_tense_of(token, keyword)) {
+        let matches = is_keyword(token, keyword) || (any_tense_at == Some(self.at) && is_tense_of(token, keyword));
+        if matches && !self.is_in_longer_key() {
             self.skip(token.len());
             return true;
         }

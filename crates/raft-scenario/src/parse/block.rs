@@ -21,7 +21,20 @@ use crate::caption::{Annotation, Caption, CaptionLine, NoteOwner};
 use crate::error::ParseError;
 use crate::line::Line;
 use crate::task::Choice;
-use crate::{Block, LocalizedText, ScriptAction};
+use crate::{Block, LocalizedText, ScriptAction, When};
+
+impl Block {
+    /// A block whose trigger and actions have yet to be read.
+    pub(super) fn beginning_in(line: Line<'_>) -> Block {
+        Block {
+            line: line.number(),
+            text: line.whole().trim().to_string(),
+            when: When::After(0),
+            wait_us_max: None,
+            actions: Vec::new(),
+        }
+    }
+}
 
 /// A line has started a caption's or a narration's text, which more deeply indented lines can continue.
 pub(super) struct OpenCaption {

@@ -30,6 +30,8 @@ const SENTENCE_ENDS: [char; 6] = ['.', '?', '!', '。', '？', '！'];
 /// How clearly some words are an action rather than prose, from least to most clearly.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ActionLikeness {
+    /// An action that released versions took for prose, like "write price=9.99". It is never rejected.
+    FormerProse,
     /// "crash the leader" or "look at S1", which can also be the end of a sentence.
     Instruction,
     /// "crash S1", which is only prose if the words before it lead up to it.
@@ -60,7 +62,9 @@ impl ActionLikeness {
     /// Returns `None` unless the line is a whole instruction or expectation, perhaps with more after a semicolon.
     fn of_action(line: Line<'_>) -> Option<ActionLikeness> {
         let mut ahead = line.quiet_copy();
+        ahead.has_read_signs = false;
         let kind = match ahead.optional(parse_action)? {
+            _ if ahead.has_read_signs => ActionLikeness::FormerProse,
             ScriptAction::Do(_) if names_server(line, ahead) => ActionLikeness::NamesServer,
             ScriptAction::Do(_) => ActionLikeness::Instruction,
             _ => ActionLikeness::Unmistakable,
@@ -72,6 +76,7 @@ impl ActionLikeness {
     /// Whether a line of this likeness must be an action, given the `text` that it would continue.
     fn cannot_continue(self, text: &str) -> bool {
         match self {
+            ActionLikeness::FormerProse => false,
             ActionLikeness::Instruction => text.ends_with(SENTENCE_ENDS),
             ActionLikeness::NamesServer => !ends_mid_sentence(text),
             ActionLikeness::Unmistakable => true,
@@ -199,11 +204,14 @@ fn is_single_line_header(line: Line<'_>) -> bool {
 fn after_block_trigger(line: Line<'_>) -> Option<Line<'_>> {
     let mut ahead = line.quiet_copy();
     let has_trigger = matches!(When::parse(&mut ahead), Ok(Some(_))) && ahead.accept_sign(":");
-    has_trigger.then_some(ahead)
+    (has_trigger && !ahead.has_read_signs).then_some(ahead)
 }
 
 fn is_empty_or_action(rest: Line<'_>) -> bool {
-    rest.is_at_end() || ActionLikeness::of(rest).is_some() || parse_action(&mut rest.quiet_copy()).is_ok()
+    match ActionLikeness::of(rest) {
+        Some(kind) => kind > ActionLikeness::FormerProse,
+        None => rest.is_at_end() || parse_action(&mut rest.quiet_copy()).is_ok(),
+    }
 }
 
 /// Appends a continuation line to a text.

@@ -3,12 +3,13 @@
 use playground_text::grammar;
 use raft_core::Instant;
 
-use super::action::parse_action;
-use crate::When;
+use super::action::{parse_action, parse_within_us};
+use super::block::add_actions;
 use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::Line;
 use crate::lists::one_of_or_end;
+use crate::{Block, When};
 
 impl When {
     /// Parses a trigger. Returns `None` if the line does not begin a block.
@@ -39,7 +40,42 @@ impl When {
 
 fn parse_awaited_conditions(line: &mut Line<'_>) -> Result<When, ParseError> {
     let is_awaited = true;
-    Condition::parse_all(line, is_awaited).map(When::Until)
+    let conditions = |line: &mut Line<'_>| Condition::parse_all(line, is_awaited);
+    line.with_data_colons_before(end_of_data_colons(*line), conditions)
+        .map(When::Until)
+}
+
+/// Where the colons in a trigger's keys and values end. `line` is at the trigger's conditions.
+///
+/// The trigger's own colon is the first that valid conditions precede and valid actions follow. It is the first colon
+/// in "when S1 has x=1:crash S1", and the second in "when S1 has addr=db:80:crash S1". If no actions are valid, it is
+/// the last that valid conditions precede, so that the error is about the actions.
+fn end_of_data_colons(line: Line<'_>) -> usize {
+    /// Each candidate starts a new parse of the line, which would take quadratic time without a limit.
+    const CANDIDATES_MAX: usize = 32;
+    let mut candidates: Vec<usize> = line.inner_colons().take(CANDIDATES_MAX).collect();
+    let mut last_valid = usize::MAX;
+    if !candidates.is_empty() {
+        candidates.push(usize::MAX);
+    }
+    for end in candidates {
+        let mut ahead = line.quiet_copy();
+        let trigger = ahead.optional(|line| {
+            let conditions = line.with_data_colons_before(end, |line| Condition::parse_all(line, true))?;
+            parse_within_us(line, &conditions, "")
+        });
+        if trigger.is_none() || !(ahead.accept_sign(":") || ahead.is_at_end()) {
+            continue;
+        }
+        // Only a sequence diagram allows every kind of action.
+        let is_sequence = true;
+        let actions = |line: &mut Line<'_>| add_actions(line, &mut Block::beginning_in(*line), is_sequence);
+        if ahead.is_at_end() || ahead.optional(actions).is_some() {
+            return end;
+        }
+        last_valid = end;
+    }
+    last_valid
 }
 
 /// Skips the colon after a trigger. If it is missing and an action follows, the error shows the corrected line.

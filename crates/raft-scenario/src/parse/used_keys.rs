@@ -59,7 +59,7 @@ fn key_after<'a>(verb: &str, mut line: Line<'a>, begins_clause: bool) -> Option<
         return None;
     }
     Route::parse_before_key(&mut line);
-    let key = line.optional(|line| line.word(grammar::key()))?;
+    let key = line.optional(|line| line.key(grammar::key()))?;
     // These verbs also appear in prose ("they get votes quickly"), so check that the rest looks like an instruction.
     let is_instruction = if is_read {
         begins_clause

@@ -1,11 +1,12 @@
 //! Makes arbitrary text fit into a line of a script.
 
+use crate::line::is_bare_data;
 use crate::spelling::char_in_ascii;
 
 /// The words that have a meaning of their own in a key's place, as in "if no x" and "read from S1 x".
 const KEYWORDS: [&str; 6] = ["no", "locally", "by", "to", "on", "from"];
 
-/// A key or a value, in quotation marks unless it is a plain word. Characters that cannot be quoted become
+/// A key or a value, in quotation marks if it needs them. Characters that cannot be quoted become
 /// underscores.
 pub(super) fn quote_if_needed(text: &str) -> String {
     // The parser converts a single full-width word to ASCII, except between single quotation marks.
@@ -18,8 +19,12 @@ pub(super) fn quote_if_needed(text: &str) -> String {
     {
         return format!("'{text}'");
     }
-    let is_keyword = KEYWORDS.iter().any(|keyword| text.eq_ignore_ascii_case(keyword));
-    if !text.is_empty() && text.chars().all(char::is_alphanumeric) && !is_keyword {
+    let first_word = text
+        .split(|char: char| !char.is_alphanumeric())
+        .next()
+        .unwrap_or_default();
+    let is_keyword = KEYWORDS.iter().any(|keyword| first_word.eq_ignore_ascii_case(keyword));
+    if is_bare_data(text) && !is_keyword {
         return text.to_string();
     }
     format!("\"{}\"", text.replace(|char| !is_quotable(char), "_"))
