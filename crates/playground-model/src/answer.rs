@@ -17,6 +17,10 @@ pub enum AnswerView {
         key: Rc<str>,
         value: Option<Rc<str>>,
     },
+    /// The client gave up on this write, which may or may not take effect.
+    Unknown(Rc<str>),
+    /// The client gave up on its read of this key.
+    Unread(Rc<str>),
 }
 
 impl AnswerView {
@@ -32,11 +36,20 @@ impl AnswerView {
         }
     }
 
+    /// What takes the answer's place after a client has given up.
+    pub fn of_abandoned(operation: &Operation) -> AnswerView {
+        let label = label::operation(operation);
+        match operation {
+            Operation::Write(_) => AnswerView::Unknown(label),
+            Operation::Read { .. } => AnswerView::Unread(label),
+        }
+    }
+
     /// The label of the write that this answers.
     pub fn write(&self) -> Option<&str> {
         match self {
-            AnswerView::Written(label) | AnswerView::NotWritten(label) => Some(label),
-            AnswerView::Value { .. } => None,
+            AnswerView::Written(label) | AnswerView::NotWritten(label) | AnswerView::Unknown(label) => Some(label),
+            AnswerView::Value { .. } | AnswerView::Unread(_) => None,
         }
     }
 
@@ -49,6 +62,8 @@ impl AnswerView {
                 value: Some(value),
             } => story::value(key, value),
             AnswerView::Value { key, value: None } => story::no_value(key),
+            AnswerView::Unknown(label) => story::unknown(label),
+            AnswerView::Unread(key) => story::unread(key),
         }
     }
 }

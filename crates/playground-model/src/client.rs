@@ -27,8 +27,10 @@ impl ClientView {
     pub fn shown_answer(&self) -> Option<&AnswerView> {
         self.answer.as_ref().filter(|answer| match (answer, &self.call) {
             (_, None) => true,
-            (AnswerView::Value { .. }, Some(_)) => false,
-            (AnswerView::Written(write) | AnswerView::NotWritten(write), Some(call)) => **write != *call.label,
+            (AnswerView::Value { .. } | AnswerView::Unread(_), Some(_)) => false,
+            (AnswerView::Written(write) | AnswerView::NotWritten(write) | AnswerView::Unknown(write), Some(call)) => {
+                **write != *call.label
+            }
         })
     }
 }

@@ -10,6 +10,7 @@
 
 use std::rc::Rc;
 
+use super::AnswerView;
 use super::zones::Quorum;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -67,6 +68,12 @@ pub enum Errand {
         keeps_entries: bool,
     },
     MemberChange,
+    /// A client has given up on its request.
+    GiveUp {
+        client: u64,
+        /// An [`AnswerView::Unknown`] or an [`AnswerView::Unread`].
+        outcome: AnswerView,
+    },
 }
 
 /// Why a read did not return the latest value.

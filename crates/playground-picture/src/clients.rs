@@ -7,7 +7,7 @@
 //! The word that tells a request's outcome is never left out. If the value leaves no room for it, it joins the name.
 
 use playground_model::{AnswerView, ClientView, Flaw, Scene, Target};
-use playground_text::{Locale, Text, picture as words, story};
+use playground_text::{Locale, Text, picture as words, ring, story};
 
 use super::glyph::Glyph;
 use super::shape::{Dash, Pen};
@@ -222,6 +222,8 @@ impl Picture {
         let plain = match answer {
             AnswerView::Written(write) => status(words::written(write), write, words::written),
             AnswerView::NotWritten(write) => status(words::not_written(write), write, words::not_written),
+            AnswerView::Unknown(write) => status(words::outcome_unknown(write), write, ring::unknown),
+            AnswerView::Unread(key) => status(ring::unread(key), key, ring::unread),
             AnswerView::Value {
                 key,
                 value: Some(value),
@@ -253,6 +255,6 @@ fn answer_color(client: &ClientView, answer: &AnswerView) -> Shade {
     match answer {
         AnswerView::Written(_) => GOOD,
         AnswerView::NotWritten(_) => BAD,
-        AnswerView::Value { .. } => INK,
+        AnswerView::Value { .. } | AnswerView::Unknown(_) | AnswerView::Unread(_) => INK,
     }
 }

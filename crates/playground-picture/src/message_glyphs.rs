@@ -82,6 +82,8 @@ impl Picture {
             AnswerView::Written(write) if !is_roomy => return short(write),
             AnswerView::Written(write) => words::written(&short(write)),
             AnswerView::NotWritten(write) => words::not_written(&short(write)),
+            AnswerView::Unknown(write) => playground_text::ring::unknown(&short(write)),
+            AnswerView::Unread(key) => playground_text::ring::unread(&short(key)),
             AnswerView::Value {
                 key,
                 value: Some(value),

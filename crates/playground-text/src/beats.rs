@@ -120,6 +120,7 @@ crate::texts! {
     condition_failed(who: List, whom: List, things: List) = "{who} tells {whom} that {things} had no effect: the condition was false.",
         "{who} 响应 {whom}：条件不成立，{things} 没有生效。";
     answers(who: List, whom: List, things: List) = "{who} tells {whom} that {things}.", "{who} 响应 {whom}：{things}。";
+    gives_up(who: List, things: List) = "{who} {who|gives|give} up: {things}.", "{who} 放弃等待：{things}。";
     answers_late(who: List, whom: List, things: List) = "{who}’s reply from before its crash tells {whom} that {things}.",
         "{who} 宕机前发出的响应送到了 {whom}：{things}。";
     answers_stale(who: List, whom: List, things: List) = "{who} tells {whom} that {things}, which is out of date.",

@@ -29,6 +29,7 @@ crate::texts! {
     clients = "Clients, members and snapshots", "客户端、成员与快照";
     write = "“by” and “to” are optional", "“by”和“to”可以省略";
     read = "A linearizable read; “read x locally” can be stale", "线性一致读；“read x locally”可能读到旧值";
+    give_up = "Ends its retries; the outcome of a write stays unknown", "不再重试，写入的结果未知";
     add_learner = "Then “promote S6”; also “add voter” and “remove”",
         "之后可以“promote S6”；还有“add voter”“remove”";
     transfer = "Makes the leader hand over to S2", "Leader 主动移交";

@@ -34,6 +34,7 @@ crate::texts! {
     answer_lost(server, client) = "{server:name}’s reply to client {client} was lost", "{server:name} 给客户端 {client} 的响应丢失";
     answer_arrived(client, from) = "Client {client} received {from:name}’s reply", "客户端 {client} 收到 {from:name} 的响应";
     client_rejected(client, from) = "{from:name} told client {client} to try again", "{from:name} 让客户端 {client} 重试";
+    client_gave_up(client) = "Client {client} gave up on its request", "客户端 {client} 放弃了请求";
     client_timed_out(client) = "Client {client} timed out waiting for a reply", "客户端 {client} 等待超时";
     client_ended_pause(client) = "Client {client} ended its pause before retrying",
         "客户端 {client} 稍等之后准备重试";

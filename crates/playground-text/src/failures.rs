@@ -21,6 +21,8 @@ crate::texts! {
     no_server(server, script: &str) = "there is no {server:name}: {script}", "没有 {server:name} 这个节点：“{script}”";
     no_zone(script: &str) = "there is no such zone: {script}", "没有这个机房：“{script}”";
     not_active(server, script: &str) = "{server:name} is down or paused: {script}", "{server:name} 已宕机或暂停：“{script}”";
+    not_waiting(client, script: &str) = "c{client} is not waiting for an answer, so it has nothing to give up: {script}",
+        "C{client} 没有在等待响应，无从放弃：“{script}”";
     not_writing(server, script: &str) = "{server:name} is not writing; wait with \"when {server:name} is writing\": {script}",
         "{server:name} 没有在写磁盘；请先用“when {server:name} is writing”等待，再执行“{script}”";
     no_match(script: &str) = "no server matches at this time: {script}", "此时没有节点符合“{script}”";

@@ -158,6 +158,7 @@ crate::texts! {
     lost(answer: &str) = "{answer} (lost)", "{answer}（丢失）";
     written(write: &str) = "{write} written", "{write} 已写入";
     not_written(write: &str) = "{write} not written", "{write} 未写入";
+    outcome_unknown(write: &str) = "{write}: outcome unknown", "{write}：结果未知";
     value(key: &str, value: &str) = "{key} was {value}", "读到 {key}={value}";
     /// The pair may have lost its key.
     got(pair: &str) = "got {pair}", "读到 {pair}";

@@ -8,6 +8,9 @@ crate::texts! {
     pre_candidate = "pre-candidate", "PreCandidate";
     candidate = "candidate", "Candidate";
     leader = "leader", "Leader";
+    unknown(write: &str) = "{write} unknown", "{write} 结果未知";
+    unread(key: &str) = "{key} not read", "{key} 未读到";
+    gave_up(outcome: crate::Text) = "gave up: {outcome}", "已放弃：{outcome}";
     crashed = "crashed", "已宕机";
     learner = "learner", "Learner";
     not_a_member = "not a member", "非成员";

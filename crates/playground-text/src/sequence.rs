@@ -86,6 +86,7 @@ crate::texts! {
     no_majority = "hears no majority", "未收到过半响应";
     no_voter = "no longer a voter", "不再是投票成员";
     times_out = "times out", "超时";
+    gives_up = "gives up", "放弃等待";
     crashes = "crashes", "宕机";
     crashes_with_vote = "crashes, forgets its vote", "宕机，丢了投票记录";
     crashes_with_entries(count) = "crashes, loses {count} {count|entry|entries}", "宕机，丢了 {count} 个条目";

@@ -90,6 +90,8 @@ crate::texts! {
         "{server:name} 开始确认自己仍是 Leader，以便响应读请求";
     answered(server, client, answer: Text) = "{server:name} answered client {client}: {answer}", "{server:name} 响应客户端 {client}：{answer}";
     written(label: &str) = "{label} is written", "{label} 已写入";
+    unknown(label: &str) = "the outcome of {label} is unknown", "{label} 的结果未知";
+    unread(key: &str) = "the value of {key} is unknown", "{key} 的值未知";
     not_written(label: &str) = "{label} is not written", "{label} 未写入";
     value(key: &str, value: &str) = "{key} = {value}", "{key} = {value}";
     no_value(key: &str) = "{key} does not exist", "{key} 不存在";
@@ -120,6 +122,7 @@ crate::texts! {
     client_queued_write(client, label: &str) = "Client {client} queued the write {label}", "客户端 {client} 排队等待写入 {label}";
     client_queued_read(client, key: &str) = "Client {client} queued a read of {key}", "客户端 {client} 排队等待读取 {key}";
     client_redirected(client, to) = "Client {client} sent its request to {to:name} instead", "客户端 {client} 改向 {to:name} 发送请求";
+    client_gave_up(client, outcome: Text) = "Client {client} gave up: {outcome}", "客户端 {client} 放弃等待：{outcome}";
     client_waits(client) = "Client {client} will try again soon", "客户端 {client} 稍后重试";
     client_retried(client, to) = "Client {client} resent its request to {to:name}", "客户端 {client} 重发请求，发给 {to:name}";
     client_received(client, from, answer: Text) = "Client {client} received {from:name}’s reply: {answer}",
@@ -140,6 +143,8 @@ crate::texts! {
     snapshot_piece = "a snapshot chunk", "快照分块";
     timeout_now = "a request to start an election", "竞选指令";
     lost_answer(server, client) = "{server:name} answered client {client}, but the reply was lost", "{server:name} 给客户端 {client} 的响应丢失";
+    late_answer(server, client) = "{server:name} answered client {client}, which had already given up",
+        "{server:name} 响应了客户端 {client}，但对方已经放弃";
     lost_request(client, to) = "Client {client} sent {to:name} a request, but the request was lost", "客户端 {client} 发给 {to:name} 的请求丢失";
 
     // What was done to servers.

@@ -54,6 +54,10 @@ crate::texts! {
     safe_unanswered =
         "Committed, but the client has not received a reply yet. Even if it retries, the write is applied only once.",
         "已提交。客户端尚未收到响应；即使它重发请求，这次写入也只执行一次。";
+    abandoned = "Not committed. The client has given up and will not retry, so it never learns the outcome.",
+        "没有提交。客户端已放弃，不再重试，也无从得知结果。";
+    abandoned_but_committed = "Committed, but the client has given up, so it never learns the outcome.",
+        "已提交，但客户端已放弃，无从得知结果。";
     safe = "Committed, and the client has received the reply. The write survives crashes, as long as the servers keep their disks.",
         "已提交，客户端也已收到响应：只要各节点的磁盘还在，宕机也不会丢失。";
     unprotected = "Treated as committed, but with a rule off, even a committed write can be lost.",

@@ -68,6 +68,7 @@ fn describe_command(command: &Command) -> Text {
     match command {
         Command::Ask { client, operation, .. } => words::client_request(client.0, &label::operation(operation)),
         Command::Crash { server } | Command::CrashWhileWriting { server } => story::crashed(server.0),
+        Command::GiveUp { client } => playground_text::events::client_gave_up(client.0),
         Command::Restart { server } => story::restarted(server.0),
         Command::Pause { server } => story::paused(server.0),
         Command::Resume { server } => story::resumed(server.0),

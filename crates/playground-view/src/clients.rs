@@ -26,11 +26,13 @@ pub(super) fn clients_with_answers(timeline: &Timeline, answers: &LatestAnswers)
     let mut views = Vec::with_capacity(world.clients().len());
     for client in world.clients() {
         let id = client.id();
-        let last_answer = answers.of(id);
+        let last_ended = Serial(client.serial().0 - u64::from(client.call().is_some()));
+        let abandoned = client.abandoned(last_ended).map(AnswerView::of_abandoned);
+        let last_answer = if abandoned.is_some() { None } else { answers.of(id) };
         views.push(ClientView {
             id: id.0,
             is_own: id.0 > last_workload_id,
-            answer: last_answer.map(|last| last.answer.clone()),
+            answer: abandoned.or_else(|| last_answer.map(|last| last.answer.clone())),
             flaw: last_answer.and_then(|last| flaw(world, last)),
             refused_by: client.call().and_then(|call| answers.refused_by(id, call.serial)),
             call: client.call().map(|call| PendingCall {
@@ -187,7 +189,7 @@ pub(super) fn answer_to(timeline: &Timeline, client: ClientId, serial: Serial, a
 
 /// The operation of a client's request, if it is still recorded.
 pub(super) fn operation(timeline: &Timeline, client: ClientId, serial: Serial) -> Option<&Operation> {
-    // The client itself remembers its pending request and the last one that was answered.
+    // The client itself remembers its pending request, the last one that was answered, and those that it gave up on.
     if let Some(caller) = timeline.world().clients().iter().find(|other| other.id() == client) {
         if let Some(call) = caller.call()
             && call.serial == serial
@@ -197,6 +199,9 @@ pub(super) fn operation(timeline: &Timeline, client: ClientId, serial: Serial) -
         if let Some((answered, operation)) = caller.returned()
             && *answered == serial
         {
+            return Some(operation);
+        }
+        if let Some(operation) = caller.abandoned(serial) {
             return Some(operation);
         }
     }

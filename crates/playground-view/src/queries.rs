@@ -128,9 +128,7 @@ pub(crate) fn started_writes<'a>(
     });
 
     // Commands carry no serial numbers, but a client numbers its reads and writes in the order in which it got them.
-    let last_returned = client.returned().map_or(Serial(0), |(serial, _)| *serial);
-    let last_started = client.call().map_or(last_returned, |call| call.serial);
-    let serials = (1..=last_started.0).rev().map(Serial);
+    let serials = (1..=client.serial().0).rev().map(Serial);
     let started = serials.zip(requests.skip(client.queued()));
     started.filter_map(|(serial, (position, moment, to, operation))| match operation {
         Operation::Write(write) => Some(RecordedWrite {

@@ -12,10 +12,10 @@ mod writes;
 
 use std::cmp::Reverse;
 
-use playground_model::label;
+use playground_model::{AnswerView, label};
 use playground_model::situation::{Campaign, Errand, Leader, Shortage, Situation};
 use raft_core::{Node, NodeId, Role, Rules, Term};
-use raft_sim::{Command, Milestone, MilestoneKind, Operation, Timeline, World, kv};
+use raft_sim::{Client, Command, Milestone, MilestoneKind, Operation, Timeline, World, kv};
 
 use self::leaders::describe_leader;
 use self::writes::writes;
@@ -148,7 +148,7 @@ fn is_being_read(timeline: &Timeline, key: &str) -> bool {
         .any(|call| matches!(&call.operation, Operation::Read { key: read, .. } if **read == *key))
 }
 
-/// The latest request before the cursor, if it is the user's read, a snapshot or a membership change.
+/// The latest request before the cursor, if it is the user's read, a snapshot, a membership change or giving up.
 fn latest_errand(timeline: &Timeline) -> Option<Errand> {
     let world = timeline.world();
     let (moment, command) = past_commands(timeline)
@@ -164,6 +164,7 @@ fn latest_errand(timeline: &Timeline) -> Option<Errand> {
             is_answered: world.client(*client)?.call().is_none() && !is_being_read(timeline, read.key()),
             surprise: reads::surprise(timeline, *client, *moment),
         }),
+        Command::GiveUp { client } if timeline.is_own(*client) => give_up_errand(world.client(*client)?),
         Command::TakeSnapshot { server } => snapshot_errand(world, *server),
         Command::ChangeMembers { .. } | Command::ChangeMembersAt { .. } => Some(Errand::MemberChange),
         _ => None,
@@ -174,10 +175,19 @@ fn is_request(command: &Command) -> bool {
     matches!(
         command,
         Command::Ask { .. }
+            | Command::GiveUp { .. }
             | Command::TakeSnapshot { .. }
             | Command::ChangeMembers { .. }
             | Command::ChangeMembersAt { .. }
     )
+}
+
+/// `None` once a queued request has followed the one that the client gave up on.
+fn give_up_errand(client: &Client) -> Option<Errand> {
+    Some(Errand::GiveUp {
+        client: client.id().0,
+        outcome: AnswerView::of_abandoned(client.abandoned(client.serial())?),
+    })
 }
 
 /// The result of asking a server to take a snapshot. Returns `None` if the server is down or has no snapshot.

@@ -44,6 +44,7 @@ impl Failure {
             FailureKind::NoServer(id) => failures::no_server(id.0, line_text),
             FailureKind::NoZone => failures::no_zone(line_text),
             FailureKind::NotActive(id) => failures::not_active(id.0, line_text),
+            FailureKind::NotWaiting(client) => failures::not_waiting(client.0, line_text),
             FailureKind::NotWriting(id) => failures::not_writing(id.0, line_text),
             FailureKind::Refused { by: None, request, .. } => {
                 mistakes::with_hint(failures::no_leader_to(request), hints::wait_for_leader())

@@ -1,7 +1,7 @@
 //! The ways in which a run can deviate from its script. A [`Failure`](crate::Failure) adds the place and the evidence.
 
 use raft_core::{Index, NodeId, Refusal, Rule, SettingsError};
-use raft_sim::Property;
+use raft_sim::{ClientId, Property};
 
 use crate::tool::Objection;
 use crate::truth::Unknown;
@@ -23,6 +23,8 @@ pub enum FailureKind {
     NotActive(NodeId),
     /// A server was told to crash during a disk write but was not writing, so it was left alone.
     NotWriting(NodeId),
+    /// A client was told to give up but was not waiting for an answer.
+    NotWaiting(ClientId),
     /// A server refused a request.
     Refused {
         /// `None` if there was no leader.

@@ -59,6 +59,8 @@ pub enum Instruction {
     AutomaticTimeouts,
     /// A client makes a call, to this server if one is named.
     Ask(ClientId, Option<ServerSelector>, Operation),
+    /// A client stops waiting for its current call.
+    GiveUp(ClientId),
     /// Asks the leader for something that it may refuse.
     Request {
         request: AdminRequest,

@@ -65,7 +65,9 @@ impl Tool {
             Command::Cut { .. } => Tool::CutLinks,
             Command::Heal { .. } => Tool::HealLinks,
             Command::Partition { .. } | Command::HealAll => Tool::Partition,
-            Command::Drop { .. } | Command::Delay { .. } | Command::Duplicate { .. } => Tool::Messages,
+            Command::Drop { .. } | Command::Delay { .. } | Command::Duplicate { .. } | Command::GiveUp { .. } => {
+                Tool::Messages
+            }
             Command::SetLatency { .. }
             | Command::SetLoss { .. }
             | Command::SetDuplication { .. }

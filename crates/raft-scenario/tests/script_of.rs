@@ -99,7 +99,7 @@ fn random_recordings_are_reproduced() {
         });
         assert_reproduced(timeline.recording(), timeline.moment());
     }
-    assert_eq!(kinds.len(), 33, "every kind of command except StopWorkload");
+    assert_eq!(kinds.len(), 34, "every kind of command except StopWorkload");
 
     // The random recordings must also have exercised the syntax that few scripts need.
     for rare in [

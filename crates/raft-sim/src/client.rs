@@ -1,4 +1,4 @@
-//! Clients. Each makes one call at a time and retries it on other servers until it gets an answer.
+//! Clients. Each makes one call at a time and retries it on other servers until it gets an answer or gives up.
 //!
 //! This module decides what a client does with a reply or a timeout. The world delivers requests and replies, which can
 //! be lost like any other message. A retried request keeps its serial number, so that the state machine applies a write
@@ -111,6 +111,8 @@ pub struct Client {
     call: Option<Call>,
     /// The last call that has returned.
     returned: Option<(Serial, Operation)>,
+    /// The calls that the client has given up on, oldest first.
+    abandoned: Vec<(Serial, Operation)>,
     queue: VecDeque<QueuedCall>,
 }
 
@@ -170,6 +172,7 @@ impl Client {
             known_leader: None,
             call: None,
             returned: None,
+            abandoned: Vec::new(),
             queue: VecDeque::new(),
         }
     }
@@ -190,6 +193,19 @@ impl Client {
     #[must_use]
     pub fn returned(&self) -> Option<&(Serial, Operation)> {
         self.returned.as_ref()
+    }
+
+    /// The serial number of the latest call that the client has started.
+    #[must_use]
+    pub fn serial(&self) -> Serial {
+        self.serial
+    }
+
+    /// The operation of the call with this serial number, if the client has given up on it.
+    #[must_use]
+    pub fn abandoned(&self, serial: Serial) -> Option<&Operation> {
+        let pos = self.abandoned.binary_search_by_key(&serial, |(serial, _)| *serial);
+        Some(&self.abandoned[pos.ok()?].1)
     }
 
     /// How many calls are queued behind the current one.
@@ -241,6 +257,15 @@ impl Client {
             latest: None,
         });
         Some(StartedCall { cause: next.cause })
+    }
+
+    /// Ends the current call without an answer, and returns its serial number. The client no longer trusts the server
+    /// that has kept it waiting.
+    pub(crate) fn give_up(&mut self) -> Option<Serial> {
+        let call = self.call.take()?;
+        self.known_leader = self.known_leader.filter(|&leader| leader != call.asked);
+        self.abandoned.push((call.serial, call.operation));
+        Some(call.serial)
     }
 
     /// Records the key's latest value at the start of a local read, so that a stale answer can be detected later.

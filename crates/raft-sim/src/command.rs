@@ -113,6 +113,9 @@ pub enum Command {
     },
     /// Stops the [workload](crate::Workload) for good. Its clients finish their open calls and start no new ones.
     StopWorkload,
+    /// A client stops waiting for its current call and no longer retries it. A write can still take effect, but any
+    /// reply to it is lost.
+    GiveUp { client: ClientId },
     /// Asks the leader to change the membership. A server that does not exist yet is created with an empty disk.
     ChangeMembers { change: Change },
     /// Asks this server to change the membership, whether or not it is the leader. A server that is down or paused does
@@ -220,6 +223,7 @@ impl Command {
             | Command::Delay { .. }
             | Command::Duplicate { .. }
             | Command::StopWorkload
+            | Command::GiveUp { .. }
             | Command::ChangeMembers { .. }
             | Command::TransferLeadership { .. }
             | Command::SetRule { .. }

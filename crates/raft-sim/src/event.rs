@@ -72,7 +72,7 @@ pub enum EventKind {
         /// The answer, or why the client has to retry.
         result: Result<kv::Answer, RetryReason>,
     },
-    /// The server's reply to a client was lost.
+    /// The server's reply to a client was lost, or came after the client had given up.
     AnswerLost {
         message: MessageId,
         client: ClientId,
@@ -103,6 +103,8 @@ pub enum EventKind {
         /// The server that told the client to retry; `None` if the attempt got no reply.
         turned_away_by: Option<NodeId>,
     },
+    /// A client gave up on its call, and will never learn the outcome.
+    GaveUp { client: ClientId, serial: Serial },
     /// The server was paused.
     Paused,
     /// The server resumed.

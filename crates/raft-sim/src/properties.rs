@@ -129,6 +129,10 @@ impl Properties {
         self.linearizability.called(client, serial, operation);
     }
 
+    pub(crate) fn call_abandoned(&mut self, client: ClientId, serial: Serial) {
+        self.linearizability.abandoned(client, serial);
+    }
+
     /// Checks Linearizability.
     pub(crate) fn call_returned(
         &mut self,

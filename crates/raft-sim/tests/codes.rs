@@ -108,7 +108,7 @@ fn golden_codes_hold_every_command() {
 }
 
 /// The number of variants of `Command`.
-const KINDS: usize = 34;
+const KINDS: usize = 35;
 
 /// Numbers the variants of `Command`. A new variant breaks this match on purpose, as a reminder to add a code to
 /// `codes.txt` and a line to `strategies`.
@@ -148,6 +148,7 @@ fn kind(command: &Command) -> usize {
         Command::ChangeMembersAt { .. } => 31,
         Command::TransferLeadershipAt { .. } => 32,
         Command::StopWorkload => 33,
+        Command::GiveUp { .. } => 34,
     }
 }
 

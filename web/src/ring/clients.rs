@@ -89,6 +89,7 @@ fn status_line(client: &ClientView, locale: Locale) -> String {
             }),
         ) => format!("{key} → {value}"),
         (None, Some(AnswerView::Value { key, value: None })) => story::no_value(key).text(locale),
+        (None, Some(AnswerView::Unknown(label) | AnswerView::Unread(label))) => format!("? {label}"),
         (None, None) => String::new(),
     }
 }
@@ -103,6 +104,7 @@ fn accessible_name(client: &ClientView, locale: Locale) -> String {
     };
     let status = match (&client.call, &client.answer) {
         (Some(_), _) => Some(ring::waits_for(&status_line)),
+        (None, Some(outcome @ (AnswerView::Unknown(_) | AnswerView::Unread(_)))) => Some(ring::gave_up(outcome.text())),
         (None, Some(_)) => Some(ring::last_answer(&status_line)),
         (None, None) => None,
     };

@@ -47,6 +47,10 @@ pub enum WriteOutcome {
     Overwritten(u64),
     /// Committed, but the client has no answer yet.
     SafeUnanswered,
+    /// The client has given up, so it does not know whether the write is committed.
+    Abandoned {
+        is_committed: bool,
+    },
     /// Committed, and the client has its answer.
     Safe,
     /// The write is considered committed, but a rule that protects it is or was off.
@@ -59,6 +63,8 @@ impl WriteDetails {
         match self.outcome {
             WriteOutcome::Safe if self.is_stuck => write::stuck_safe(),
             WriteOutcome::Unprotected => write::unprotected(),
+            WriteOutcome::Abandoned { is_committed: true } => write::abandoned_but_committed(),
+            WriteOutcome::Abandoned { is_committed: false } => write::abandoned(),
             _ if self.is_stuck => write::stuck(),
             WriteOutcome::NothingWritten => write::nothing_written(),
             WriteOutcome::NotRecorded => write::out_of_sight(),

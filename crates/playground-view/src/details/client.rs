@@ -1,7 +1,7 @@
 //! The details of a client: the server that it takes for the leader, and its latest requests and answers.
 
 use playground_model::details::{ClientDetails, EventLine};
-use playground_model::label;
+use playground_model::{AnswerView, label};
 use playground_text::story;
 use raft_sim::{ClientId, Event, EventKind, Timeline};
 
@@ -55,6 +55,10 @@ fn line(timeline: &Timeline, id: u64, event: &Event) -> Option<EventLine> {
                 story::client_received(client.0, from.0, answer)
             };
             (client, what)
+        }
+        EventKind::GaveUp { client, serial } => {
+            let outcome = AnswerView::of_abandoned(operation(timeline, *client, *serial)?);
+            (client, story::client_gave_up(client.0, outcome.text()))
         }
         EventKind::TurnedAway { client, .. } | EventKind::ClientTimedOut { client, .. } => {
             (client, generic_text(event))

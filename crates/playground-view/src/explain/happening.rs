@@ -116,6 +116,8 @@ pub enum What {
     TurnsAway,
     RefusesDuringTransfer,
     Retries,
+    /// `things` says what the client does not know.
+    GivesUp,
     ChecksLeadership,
     HoldsRead,
     UsesLease,
@@ -361,6 +363,7 @@ impl What {
                     | TakesSnapshot { is_ordered: true, .. }
                     | SnapshotKeepsEntries
                     | Queues
+                    | GivesUp
             )
     }
 

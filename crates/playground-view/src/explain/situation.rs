@@ -40,9 +40,15 @@ pub fn headline(scene: &Scene, layers: Layers) -> Headline {
     }
 
     let Headline { main, detail } = cluster_headline(situation, layers);
+    let unknown_outcome = match &situation.errand {
+        Some(Errand::GiveUp { client, outcome }) if layers.has(Layer::Clients) => {
+            Some(words::gave_up(*client, outcome.text()))
+        }
+        _ => None,
+    };
     Headline {
         main,
-        detail: describe_surprise(situation).or(detail),
+        detail: describe_surprise(situation).or(unknown_outcome).or(detail),
     }
 }
 
@@ -195,7 +201,7 @@ fn describe_troubled_leader(leader: &Leader) -> (Text, Option<Text>) {
 fn sound_leader_headline(situation: &Situation, leader: &Leader, layers: Layers) -> Headline {
     let write = situation.main_write();
     let absence = describe_absence(situation, leader);
-    let errand = situation.errand.as_ref().map(|news| describe_errand(news, leader));
+    let errand = situation.errand.as_ref().and_then(|news| describe_errand(news, leader));
     let detour = write.and_then(|write| describe_detour(write, layers));
     let (main, detail) = if let Some(write) = write
         && !write.is_committed()
@@ -269,15 +275,17 @@ fn describe_duty(leader: &Leader) -> Option<Text> {
     })
 }
 
-fn describe_errand(errand: &Errand, leader: &Leader) -> Text {
-    match errand {
+fn describe_errand(errand: &Errand, leader: &Leader) -> Option<Text> {
+    Some(match errand {
         Errand::Read {
             key, is_answered: true, ..
         } => words::has_read(key),
         Errand::Read { key, .. } => words::reading(key),
         Errand::Snapshot { server, index, .. } => words::has_snapshot(*server, *index),
         Errand::MemberChange => words::leads_voters(leader.server, leader.voters),
-    }
+        // This is every headline's detail.
+        Errand::GiveUp { .. } => return None,
+    })
 }
 
 /// Explains why a log looks the same after a snapshot.

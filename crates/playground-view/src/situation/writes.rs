@@ -14,11 +14,15 @@ use crate::queries::{RecordedWrite, own_clients, started_writes};
 /// A write is looked for in the uncommitted end of each log, and in this many entries before it.
 const COMMITTED_ENTRIES_SEARCHED: u64 = 32;
 
-/// The writes in progress and each client's last finished write, oldest first. Automatic clients are left out.
+/// The writes in progress and each client's last finished write, oldest first. Automatic clients are left out, and so
+/// are the writes that their clients have given up on.
 pub(super) fn writes(timeline: &Timeline, leaders: &[Leader]) -> Vec<Write> {
     let mut writes = Vec::new();
     for client in own_clients(timeline) {
         for recorded in started_writes(timeline, client) {
+            if client.abandoned(recorded.serial).is_some() {
+                break;
+            }
             let request = WriteRequest {
                 timeline,
                 client,

@@ -12,7 +12,7 @@ use super::{Group, Instruction, LinkChange, LinkEnds, MessageScope, ServerAction
 use crate::failure_kind::FailureKind;
 use crate::server_selector::ServerSelector;
 use crate::{MessageFilter, Setting};
-use raft_sim::{Command, Links, MessageId, Server, World};
+use raft_sim::{Client, Command, Links, MessageId, Server, World};
 
 impl Instruction {
     /// The commands that carry out the instruction now. There is always at least one.
@@ -67,6 +67,10 @@ impl Instruction {
                     operation: operation.clone(),
                 }]
             }
+            &Instruction::GiveUp(client) => match world.client(client).and_then(Client::call) {
+                Some(_) => vec![Command::GiveUp { client }],
+                None => return Err(FailureKind::NotWaiting(client)),
+            },
             Instruction::Request { request, at, zone, .. } => {
                 if let Some((server, name)) = zone {
                     check_in_zone(*server, name, world)?;

@@ -100,6 +100,9 @@ impl Instruction {
             parse_rule(line).map(|rule| Instruction::Rule(rule, true))
         } else if line.accept("set") {
             Instruction::parse_set(&start, line)
+        } else if let Some(client) = line.optional(Line::client) {
+            line.expect("gives up")?;
+            Ok(Instruction::GiveUp(client))
         } else {
             Err(line.expected(grammar::instruction()))
         }

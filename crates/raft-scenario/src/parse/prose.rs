@@ -23,14 +23,14 @@ use crate::head::{Continuation, Head};
 use crate::line::Line;
 use crate::setting::Setting;
 use crate::spelling::is_cjk;
-use crate::{ScriptAction, When};
+use crate::{Instruction, ScriptAction, When};
 
 const SENTENCE_ENDS: [char; 6] = ['.', '?', '!', '。', '？', '！'];
 
 /// How clearly some words are an action rather than prose, from least to most clearly.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum ActionLikeness {
-    /// An action that released versions took for prose, like "write price=9.99". It is never rejected.
+    /// An action that released versions took for prose, like "c1 gives up" or "write price=9.99". It is never rejected.
     FormerProse,
     /// "crash the leader" or "look at S1", which can also be the end of a sentence.
     Instruction,
@@ -65,6 +65,7 @@ impl ActionLikeness {
         ahead.has_read_signs = false;
         let kind = match ahead.optional(parse_action)? {
             _ if ahead.has_read_signs => ActionLikeness::FormerProse,
+            ScriptAction::Do(Instruction::GiveUp(_)) => ActionLikeness::FormerProse,
             ScriptAction::Do(_) if names_server(line, ahead) => ActionLikeness::NamesServer,
             ScriptAction::Do(_) => ActionLikeness::Instruction,
             _ => ActionLikeness::Unmistakable,

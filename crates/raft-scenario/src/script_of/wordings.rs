@@ -66,6 +66,7 @@ fn only_wording(command: &Command, world: &World) -> String {
             }
         }
         Command::FailWrite { server } => format!("the next write of S{server} fails"),
+        Command::GiveUp { client } => format!("c{} gives up", client.0),
         Command::StopWorkload => "stop the workload".to_string(),
         Command::HealAll => "heal everything".to_string(),
         Command::Ask { client, to, operation } => {

@@ -179,6 +179,9 @@ impl Dice {
                 server,
                 settings: Arc::new(self.settings(world.rules())),
             },
+            35 => Command::GiveUp {
+                client: world.calls().next()?.0,
+            },
             _ => Command::Restart { server },
         })
     }

@@ -59,6 +59,7 @@ by_tag!(Command, "command", min_bits = 1, {
     31 = ChangeMembersAt { server, change },
     32 = TransferLeadershipAt { server, to },
     33 = StopWorkload {},
+    34 = GiveUp { client },
 } {
     25 = SetSettings,
 });

@@ -44,6 +44,7 @@ variants!(Command {
     32 = ChangeMembersAt { server, change },
     33 = TransferLeadershipAt { server, to },
     34 = StopWorkload,
+    35 = GiveUp { client },
 });
 
 variants!(Links {

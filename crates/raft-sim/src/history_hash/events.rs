@@ -45,6 +45,7 @@ variants!(EventKind {
     30 = Resumed,
     31 = Duplicated { message, of },
     32 = WriteFailed { seq },
+    33 = GaveUp { client, serial },
 });
 
 /// The first and last index of a write's entries, or zeros if it has none.

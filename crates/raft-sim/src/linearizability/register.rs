@@ -80,6 +80,19 @@ impl Register {
         self.open.push(call);
     }
 
+    /// Closes a call without an answer, if it is an open read of this key.
+    pub(super) fn forget_read(&mut self, id: CallId) {
+        let is_the_read = |call: &OpenCall| call.id == id && matches!(call.operation, Operation::Read { .. });
+        let Some(pos) = self.open.iter().position(is_the_read) else {
+            return;
+        };
+        self.open.remove(pos);
+        for explanation in &mut self.explanations {
+            explanation.calls.remove(pos);
+        }
+        self.explanations = remove_covered(std::mem::take(&mut self.explanations));
+    }
+
     /// Checks the answer to an open call, and closes the call.
     pub(super) fn returned(&mut self, pos: usize, answer: &Answer) -> CheckResult {
         let was_checked = !self.explanations.is_empty();

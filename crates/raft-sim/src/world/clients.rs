@@ -1,8 +1,8 @@
 //! The clients' side of a call: sends requests and passes replies and timeouts to the [`Client`].
 //!
-//! A *call* is one operation, from its start until the client has an answer. It can take several attempts, each with
-//! its own request and timeout. Timeouts are never canceled: one that belongs to an earlier attempt is ignored when it
-//! expires. Throughout, `pos` is a client's position in `World::clients`.
+//! A *call* is one operation, from its start until the client has an answer or gives up. It can take several
+//! attempts, each with its own request and timeout. Timeouts are never canceled: one that belongs to an earlier attempt
+//! is ignored when it expires. Throughout, `pos` is a client's position in `World::clients`.
 
 use raft_core::NodeId;
 use raft_core::session::ClientId;
@@ -68,6 +68,21 @@ impl World {
             properties.call_started(client, serial, &operation);
         });
         self.send_request(pos, called, observer);
+    }
+
+    /// Ends a client's current call without an answer, and starts its next one.
+    pub(super) fn give_up(&mut self, client: ClientId, cause: EventId, observer: &mut dyn Observer) {
+        let Ok(pos) = self.clients.binary_search_by_key(&client, Client::id) else {
+            return;
+        };
+        let Some(serial) = self.clients[pos].give_up() else {
+            return;
+        };
+        let gave_up = self.emit(Some(cause), None, EventKind::GaveUp { client, serial }, observer);
+        self.check_properties(gave_up, observer, |properties, _, _| {
+            properties.call_abandoned(client, serial);
+        });
+        self.start_next_call(pos, observer);
     }
 
     /// Sends the next attempt at the client's current call and starts its timeout.
@@ -139,7 +154,7 @@ impl World {
         next.unwrap_or(self.servers[0].id())
     }
 
-    /// Delivers a reply to its client, unless the reply is lost.
+    /// Delivers a reply to its client, unless the reply is lost or the client has given up on the call.
     pub(super) fn deliver_reply(&mut self, in_flight: InFlight, observer: &mut dyn Observer) {
         let InFlight {
             id: message,
@@ -159,7 +174,8 @@ impl World {
             ..
         } = reply;
 
-        if lost {
+        let pos = self.client_position(client);
+        if lost || self.clients[pos].abandoned(serial).is_some() {
             let kind = EventKind::AnswerLost {
                 message,
                 client,
@@ -169,7 +185,6 @@ impl World {
             return;
         }
 
-        let pos = self.client_position(client);
         let turned_away = |why| EventKind::TurnedAway {
             client,
             serial,

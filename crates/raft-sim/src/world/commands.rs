@@ -89,6 +89,7 @@ impl World {
                 };
                 self.enqueue_call(*client, call, observer);
             }
+            Command::GiveUp { client } => self.give_up(*client, cause, observer),
             Command::StopWorkload => self.is_workload_stopped = true,
             Command::ChangeMembers { change } => self.change_members(None, change, cause, observer),
             Command::ChangeMembersAt { server, change } => {
@@ -106,8 +107,8 @@ impl World {
             Command::SetServerSettings { server, settings } => self.set_server_settings(*server, settings),
         }
 
-        // Any command except a client's request may disturb the cluster, so the deadline for making progress restarts.
-        if !matches!(command, Command::Ask { .. }) {
+        // Any command except a client's own may disturb the cluster, so the deadline for making progress restarts.
+        if !matches!(command, Command::Ask { .. } | Command::GiveUp { .. }) {
             self.restart_liveness();
         }
         self.check_liveness(observer);

@@ -284,6 +284,7 @@ fn command() -> BoxedStrategy<Command> {
         1 => prop::collection::vec(servers(), 0..4).prop_map(|groups| Command::Partition { groups }),
         1 => Just(Command::HealAll),
         1 => Just(Command::StopWorkload),
+        1 => number().prop_map(|client| Command::GiveUp { client: ClientId(client) }),
         1 => latency.prop_map(|(on, us_min, us_max)| Command::SetLatency { on, us_min, us_max }),
         1 => message().prop_map(|message| Command::Drop { message }),
         1 => (message(), number()).prop_map(|(message, by_us)| Command::Delay { message, by_us }),

@@ -20,6 +20,11 @@ pub(super) fn outcome(
     if request.returned.is_some() {
         return WriteOutcome::Safe;
     }
+    if request.is_abandoned {
+        return WriteOutcome::Abandoned {
+            is_committed: is_applied,
+        };
+    }
     let Some(position) = position else {
         return WriteOutcome::NotAppended;
     };

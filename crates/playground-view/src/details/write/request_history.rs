@@ -28,6 +28,8 @@ pub(super) struct RequestHistory {
     pub(super) appended_entries: Vec<(EventAndTime, AppendedEntry)>,
     /// When the client received its answer.
     pub(super) returned: Option<EventAndTime>,
+    /// Whether the client has given up.
+    pub(super) is_abandoned: bool,
 }
 
 /// An event's id and its time in microseconds.
@@ -68,6 +70,7 @@ pub(super) fn request_history(events: &[Event], write: &FollowedWrite) -> Reques
             EventKind::Returned { client, serial, .. } if write.is_request(*client, *serial) => {
                 request.returned = Some(event_and_time(event));
             }
+            EventKind::GaveUp { client, serial } if write.is_request(*client, *serial) => request.is_abandoned = true,
             _ => {}
         }
     }

@@ -55,7 +55,7 @@ pub(super) fn write_details(world: &World, events: &[Event], write: &FollowedWri
     let is_lost = matches!(outcome, WriteOutcome::Overwritten(_));
     let next = stages.iter().position(|stage| stage.done.is_none());
     if let Some(next) = next {
-        stages[next].is_next = !is_lost;
+        stages[next].is_next = !is_lost && !request.is_abandoned;
         stages[next].failed = is_lost;
     }
     WriteDetails {

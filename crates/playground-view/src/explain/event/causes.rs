@@ -249,6 +249,7 @@ fn actor_of(event: &Event) -> Option<Actor> {
     match &event.kind {
         EventKind::Called { client, .. }
         | EventKind::Returned { client, .. }
+        | EventKind::GaveUp { client, .. }
         | EventKind::TurnedAway { client, .. }
         | EventKind::ClientTimedOut { client, .. } => Some(Actor::Client(client.0)),
         _ => event.server.map(|NodeId(server)| Actor::Server(server)),

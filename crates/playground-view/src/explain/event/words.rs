@@ -100,6 +100,7 @@ pub fn generic_text(event: &Event) -> Text {
             Some(_) => events::client_ended_pause(client.0),
             None => events::client_timed_out(client.0),
         },
+        EventKind::GaveUp { client, .. } => events::client_gave_up(client.0),
         EventKind::Paused => story::paused(server),
         EventKind::Resumed => story::resumed(server),
         EventKind::Duplicated { .. } => events::duplicated(),

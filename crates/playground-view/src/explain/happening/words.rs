@@ -46,6 +46,7 @@ impl Happening {
             What::RestartsEmpty => words::restarts_empty(who),
             What::RestartsWithoutVote => words::restarts_without_unsaved_vote(who),
             What::RestartsInOlderTerm(term) => words::restarts_in_older_term(who, term),
+            What::GivesUp => words::gives_up(who, things),
             What::Pauses => words::pauses(who),
             What::Resumes => words::resumes(who),
             What::DiskStalls => words::disk_stalls(who),

@@ -31,6 +31,11 @@ impl StepContext<'_> {
         call.map(|(.., operation)| operation)
     }
 
+    /// The request, if its client has given up on it.
+    pub(super) fn abandoned(&self, client: ClientId, serial: Serial) -> Option<&Operation> {
+        self.world().client(client)?.abandoned(serial)
+    }
+
     /// The server to which a client sends a request in this step.
     pub(super) fn asked_server(&self, client: ClientId) -> Option<NodeId> {
         self.events.iter().find_map(|event| match event.kind {
@@ -209,12 +214,15 @@ impl StepContext<'_> {
         let who = Actor::Server(server.0);
         let line = match self.dropped_message_line(event, who, Actor::Client(client.0)) {
             Some(dropped) => dropped,
+            None if self.abandoned(client, serial).is_some() => {
+                Story::new(event, who, story::late_answer(server.0, client.0))
+            }
             None if self.timeline.is_own(client) => Story::new(event, who, story::lost_answer(server.0, client.0)),
             None => return None,
         };
         Some(match self.operation(client, serial) {
             Some(operation) => self.with_retry_effect(line.because(reasons::client_will_retry()), operation),
-            // Another copy of the answer has arrived.
+            // Another copy of the answer has arrived, or the client has given up.
             None => line,
         })
     }
@@ -308,6 +316,16 @@ impl StepContext<'_> {
         );
         let why = turned_away_by.map_or_else(reasons::no_answer_in_time, |from| reasons::told_to_retry(from.0));
         Some(self.with_retry_effect(line.because(why), &call.operation))
+    }
+
+    pub(super) fn give_up_line(&self, event: &Event, client: ClientId, serial: Serial) -> Option<Story> {
+        let operation = self.abandoned(client, serial)?;
+        let what = story::client_gave_up(client.0, AnswerView::of_abandoned(operation).text());
+        let line = Story::new(event, Actor::Client(client.0), what).of_kind(Notable);
+        Some(match operation {
+            Operation::Write(_) => line.because(reasons::no_more_retries()),
+            Operation::Read { .. } => line,
+        })
     }
 
     /// The line about a rejected user command, such as a membership change. A client's rejected request gets its line

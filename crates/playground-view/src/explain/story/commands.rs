@@ -102,6 +102,7 @@ impl StepContext<'_> {
             | Command::Pause { .. }
             | Command::Resume { .. }
             | Command::TakeSnapshot { .. }
+            | Command::GiveUp { .. }
             | Command::Drop { .. }
             | Command::Duplicate { .. }
             | Command::ChangeMembers { .. }

@@ -97,6 +97,7 @@ impl StepContext<'_> {
                 },
                 _,
             ) => self.retry_line(event, *client, *turned_away_by),
+            (EventKind::GaveUp { client, serial }, _) => self.give_up_line(event, *client, *serial),
             (EventKind::Refused { why }, server) => self.refused_command_line(event, server, *why),
             (EventKind::Lost { message, from }, Some(to)) => self.lost_message_line(event, *message, *from, to),
             (EventKind::Duplicated { message, of }, _) => self.duplicate_line(event, *message, *of),

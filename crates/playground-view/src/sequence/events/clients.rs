@@ -58,6 +58,14 @@ impl Listener {
                 let badge = Badge::Routine(words::times_out(), Layers::TIMEOUTS);
                 self.recorder.change_client(client.0, badge);
             }
+            EventKind::GaveUp { client, serial } if timeline.is_own(client) => {
+                let operation = world.client(client).and_then(|client| client.abandoned(serial));
+                let text = match operation {
+                    Some(Operation::Write(_)) => words::with_comma(words::gives_up(), words::outcome_unknown()),
+                    _ => words::gives_up(),
+                };
+                self.recorder.change_client(client.0, Badge::Fact(text, Layers::NONE));
+            }
             EventKind::RequestLost { message, .. } => {
                 let fate = match event.server.and_then(|server| self.recorded_role(server.0)) {
                     Some(Role::Crashed) => Fate::ReceiverDown,

@@ -24,6 +24,12 @@ impl StepContext<'_> {
             }
             (EventKind::Crashed { .. }, Some(Command::Crash { .. })) => What::Crashes,
             (EventKind::Crashed { .. }, Some(Command::CrashWhileWriting { .. })) => What::CrashesWhileWriting,
+            (&EventKind::GaveUp { client, serial }, _) => {
+                return Some(Happening {
+                    things: vec![AnswerView::of_abandoned(self.abandoned(client, serial)?).text()],
+                    ..self.happens(What::GivesUp, [Actor::Client(client.0)])
+                });
+            }
             (EventKind::WriteFailed { .. }, _) => What::FailsToWrite,
             (EventKind::Paused, _) => What::Pauses,
             (EventKind::Resumed, _) => What::Resumes,
