@@ -37,7 +37,8 @@ impl ServerView {
     /// The title that replaces the role of a follower that is not a voter.
     pub fn membership_title(&self) -> Option<Text> {
         match (self.membership, self.role) {
-            (_, Role::Crashed | Role::PreCandidate | Role::Candidate | Role::Leader) | (Membership::Voter, _) => None,
+            (_, Role::Crashed | Role::Stopped | Role::PreCandidate | Role::Candidate | Role::Leader)
+            | (Membership::Voter, _) => None,
             (Membership::Learner, _) => Some(ring::learner()),
             (Membership::NotAMember, _) => Some(ring::not_a_member()),
             (Membership::Unknown, _) => Some(trace::not_heard_of()),

@@ -84,6 +84,8 @@ pub struct Example {
     pub start_step: u64,
     pub start_us: u64,
     pub stops: Vec<Stop>,
+    /// The recording's [planned stops](raft_sim::Recording::planned_stops) of servers, which its code leaves out.
+    pub planned_stops: Vec<usize>,
     /// The questions that the example answers, each with its answer.
     pub questions: Vec<(Rc<str>, Rc<str>)>,
     /// Extra search terms, one per line: the questions in the other language, in order, then the title in that language

@@ -321,7 +321,7 @@ impl Layers {
     /// Whether a server with this role gets a title. A crash is always shown.
     pub fn shows_title(self, role: Role) -> bool {
         match role {
-            Role::Crashed => true,
+            Role::Crashed | Role::Stopped => true,
             Role::Leader => self.has(Layer::Leader),
             Role::Follower | Role::PreCandidate | Role::Candidate => self.has(Layer::Roles),
         }

@@ -271,6 +271,8 @@ pub enum Fate {
     Arrived,
     Lost,
     ReceiverDown,
+    /// The receiver had stopped as planned.
+    ReceiverStopped,
 }
 
 /// Something that happened on one lifeline. A client has no role or term, so its `standing` is `None`.

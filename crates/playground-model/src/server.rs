@@ -87,9 +87,15 @@ pub enum Role {
     Candidate,
     Leader,
     Crashed,
+    /// Down as planned, as during an upgrade. Only a script's `stop` leads here.
+    Stopped,
 }
 
 impl Role {
+    pub fn is_down(self) -> bool {
+        matches!(self, Role::Crashed | Role::Stopped)
+    }
+
     pub fn word(self) -> Text {
         match self {
             Role::Follower => ring::follower(),
@@ -97,6 +103,7 @@ impl Role {
             Role::Candidate => ring::candidate(),
             Role::Leader => ring::leader(),
             Role::Crashed => ring::crashed(),
+            Role::Stopped => ring::stopped(),
         }
     }
 
@@ -108,6 +115,7 @@ impl Role {
             Role::Candidate => ring::candidate_in_full(),
             Role::Leader => ring::leader_in_full(),
             Role::Crashed => ring::crashed(),
+            Role::Stopped => ring::stopped(),
         }
     }
 }

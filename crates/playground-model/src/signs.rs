@@ -159,10 +159,11 @@ impl Scene {
             Role::PreCandidate,
             Role::Follower,
             Role::Crashed,
+            Role::Stopped,
         ];
         let has_role = |role: &Role| self.servers.iter().any(|server| server.role == *role);
         signs.extend(roles.into_iter().filter(has_role).map(Sign::Role));
-        if self.servers.iter().any(|server| server.role != Role::Crashed) {
+        if self.servers.iter().any(|server| !server.role.is_down()) {
             signs.push(Sign::Term);
         }
         if self.servers.iter().any(|server| server.timer.is_some()) {
@@ -229,7 +230,7 @@ fn deduplicated(signs: impl IntoIterator<Item = Sign>) -> Vec<Sign> {
 
 /// The signs for whatever is unusual about a server.
 fn condition_signs(server: &ServerView) -> impl Iterator<Item = Sign> {
-    let is_up = server.role != Role::Crashed;
+    let is_up = !server.role.is_down();
     let is_transferring = is_up && !server.paused && server.transferring_to.is_some();
     let has_unsaved_state = is_up && (server.term_is_volatile || server.vote_is_volatile);
     only_shown([

@@ -24,8 +24,10 @@ pub struct Situation {
     pub leaders: Vec<Leader>,
     /// Each server that is trying to become leader, and how its election is going.
     pub candidates: Vec<(u64, Campaign)>,
-    /// The crashed servers.
+    /// The crashed and the stopped servers.
     pub down: Vec<u64>,
+    /// Whether any of them has stopped as planned, so that they cannot all be said to have crashed.
+    pub has_planned_stop: bool,
     /// The running voters whose disks are stalled.
     pub stalled: Vec<u64>,
     /// Whether any running server is past term 0.

@@ -162,10 +162,10 @@ impl Picture {
         lines
     }
 
-    /// Whether the author's note takes the title's row. A two-line note does, and so does any note on a crashed server,
-    /// where it replaces the word "crashed".
+    /// Whether the author's note takes the title's row. A two-line note does, and so does any note on a server that is
+    /// down, where it replaces the word "crashed" or "stopped".
     fn is_title_replaced(&self, server: &ServerView) -> bool {
-        let note_lines_max = if server.role == Role::Crashed { 0 } else { 1 };
+        let note_lines_max = if server.role.is_down() { 0 } else { 1 };
         self.note_lines(server).len() > note_lines_max
     }
 
@@ -185,11 +185,10 @@ impl Picture {
         };
 
         let font = self.ring.metrics().note.with_weight(true);
-        let color = if server.role == Role::Crashed { BAD } else { INK };
         lines
             .iter()
             .zip(rows)
-            .map(|(text, row)| self.fit_label(server, row, text, font, color))
+            .map(|(text, row)| self.fit_label(server, row, text, font, INK))
             .collect()
     }
 
@@ -233,7 +232,7 @@ impl Picture {
     fn title_style(&self, server: &ServerView) -> (Font, Shade) {
         let font = self.ring.metrics().title.with_weight(server.role != Role::Follower);
         let color = match server.role {
-            Role::Follower => MUTED,
+            Role::Follower | Role::Stopped => MUTED,
             Role::Crashed => BAD,
             Role::Leader | Role::Candidate | Role::PreCandidate => self.term_color(server.term).line,
         };

@@ -190,7 +190,9 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
     }
     match effect.kind {
         // A timeout is outdated once the server has won, crashed or voted as a follower.
-        EffectKind::TimedOut => !matches!(role, Role::Leader | Role::Crashed) && server.follower_vote().is_none(),
+        EffectKind::TimedOut => {
+            !matches!(role, Role::Leader | Role::Crashed | Role::Stopped) && server.follower_vote().is_none()
+        }
         EffectKind::Elected => role == Role::Leader,
         // Only the leader's highest committed entry gets a frame.
         EffectKind::Committed { index } => {
@@ -200,7 +202,7 @@ fn is_visible(effect: &Effect, scene: &Scene, layers: Layers, entries_slide: boo
             role == Role::Leader && is_sound && is_latest && layers.has(Layer::Commits)
         }
         EffectKind::Refused | EffectKind::TimerReset | EffectKind::InstalledSnapshot | EffectKind::TookSnapshot => {
-            role != Role::Crashed
+            !role.is_down()
         }
         EffectKind::ClockJumped { .. } | EffectKind::DiskErased | EffectKind::Overwritten { .. } => true,
         EffectKind::Received { .. } => entries_slide,

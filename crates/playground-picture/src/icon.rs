@@ -13,6 +13,8 @@ pub enum Icon {
     Disk,
     StalledDisk,
     Pause,
+    /// The power symbol, for a server that has stopped as planned.
+    Power,
     Handoff,
     FastClock,
     SlowClock,
@@ -69,6 +71,12 @@ impl Icon {
                 line(&[(-2.4, -3.6), (-2.4, 3.6)]) + &line(&[(2.4, -3.6), (2.4, 3.6)]),
                 thick,
             ),
+            Icon::Power => {
+                let half_ring =
+                    |side: f64| bezier([(side * 2.4, -2.8), (side * 5.6, -0.6), (side * 4.0, 4.4), (0.0, 4.4)]);
+                let stem = line(&[(0.0, -4.4), (0.0, 0.2)]);
+                Shape::stroked([half_ring(1.0), half_ring(-1.0), stem].concat(), thin)
+            }
             Icon::Handoff => Shape::stroked(
                 line(&[(-4.5, 0.0), (4.0, 0.0)]) + &line(&[(1.0, -3.4), (4.4, 0.0), (1.0, 3.4)]),
                 thick,

@@ -8,7 +8,7 @@ use super::glyph::{Glyph, Pill};
 use super::icon::Icon;
 use super::message_glyphs::{kind_glyph, routine_reply};
 use super::network::{barrier_shapes, wall_shapes};
-use super::servers::{body_shape, not_on_disk_underline};
+use super::servers::{body_shape, down_icon, not_on_disk_underline};
 use super::shape::{self, Dash, Pen, Shape};
 use crate::layout::{Curve, Font, Point, Rect, tenths};
 use crate::palette::{BAD, INK, MUTED, NO_TERM, PANEL, Shade, WIRE, term_color};
@@ -50,10 +50,9 @@ pub fn sample(sign: Sign, lang: Lang) -> Sample {
     let origin = Point::ORIGIN;
     let horizontal_line = polyline(&[(-10.0, 0.0), (10.0, 0.0)]);
     match sign {
-        Sign::Role(Role::Crashed) => Sample::square([
-            server_shape(Role::Crashed, Membership::Voter),
-            Icon::Cross.shape(origin, 9.0, BAD),
-        ]),
+        Sign::Role(role) if let Some((icon, color)) = down_icon(role) => {
+            Sample::square([server_shape(role, Membership::Voter), icon.shape(origin, 9.0, color)])
+        }
         Sign::Role(role) => Sample::square([server_shape(role, Membership::Voter)]),
         Sign::Learner => Sample::square([server_shape(Role::Follower, Membership::Learner)]),
         Sign::NotAMember => Sample::square([server_shape(Role::Follower, Membership::NotAMember)]),

@@ -10,7 +10,7 @@
 //! A [`Note`] has several wordings, from the longest to the shortest, so that it fits cards of different widths.
 
 use playground_model::{
-    DiskState, EffectKind, Layer, Layers, Membership, Role, Scene, ServerView, Target, TimerKind, VoteMark, VoteState,
+    DiskState, EffectKind, Layer, Layers, Membership, Scene, ServerView, Target, TimerKind, VoteMark, VoteState,
 };
 use playground_text::{Text, controls, picture as words, ring};
 
@@ -184,7 +184,7 @@ pub(super) fn trouble_note(server: &ServerView) -> Option<Note> {
         return Some(Note::new(MUTED, wordings));
     }
     // A running server has "not a member" in its card's title. A crashed server's title says "crashed" instead.
-    if server.role == Role::Crashed && server.membership == Membership::NotAMember {
+    if server.role.is_down() && server.membership == Membership::NotAMember {
         return Some(Note::new(MUTED, [ring::not_a_member()]));
     }
     match &server.conditions()[..] {

@@ -78,25 +78,26 @@ impl Picture {
             })
     }
 
-    /// What is inside a server, from top to bottom: a crown, its name, its term or value, and a cross if it is down.
+    /// What is inside a server, from top to bottom: a crown, its name, its term or value, and an icon if it is down.
     fn face_rows(&self, server: &ServerView) -> Vec<Shape> {
         let radius = self.ring.radius;
         let ink = match server.role {
             Role::Leader if !server.paused => PANEL,
-            Role::Crashed => MUTED,
+            Role::Crashed | Role::Stopped => MUTED,
             _ => INK,
         };
 
         let name = self.name_inside(server);
         let subtitle = self.term_or_value(server);
         let has_crown = server.role == Role::Leader && self.ring.detail > Detail::Mini;
-        let cross = (server.role == Role::Crashed).then_some(radius * CROSS_SIZE);
+        let icon = down_icon(server.role);
+        let icon_size = radius * CROSS_SIZE;
 
         // Center the rows vertically as one block.
         let heights = [
             name.as_ref().map(|(_, font)| font.size()),
             subtitle.as_ref().map(|(_, font)| font.size()),
-            cross,
+            icon.map(|_| icon_size),
         ];
         // A crown needs room above the name, and a diamond is narrow below its middle.
         let is_diamond = matches!(server.role, Role::Candidate | Role::PreCandidate);
@@ -127,9 +128,8 @@ impl Picture {
             }
             shapes.push(Shape::text(text, center, font, ink));
         }
-        if let Some(size) = cross {
-            let center = rows.push(size);
-            shapes.push(Icon::Cross.shape(center, size, BAD));
+        if let Some((icon, color)) = icon {
+            shapes.push(icon.shape(rows.push(icon_size), icon_size, color));
         }
         shapes
     }
@@ -190,7 +190,7 @@ impl Picture {
         let metrics = self.ring.metrics();
         // Only a trace sets `status`, and there, term 0 means that no term was reported.
         let is_term_unknown = server.term == 0 && server.status.is_some();
-        if server.role == Role::Crashed || is_term_unknown {
+        if server.role.is_down() || is_term_unknown {
             return None;
         }
 
@@ -236,6 +236,15 @@ fn fit_subtitle([long, short]: [String; 2], font: Font, width_max: f64) -> (Stri
     (font.fitting([long, short], width_max), font)
 }
 
+/// The icon inside a server that is down.
+pub(super) fn down_icon(role: Role) -> Option<(Icon, Shade)> {
+    match role {
+        Role::Crashed => Some((Icon::Cross, BAD)),
+        Role::Stopped => Some((Icon::Power, MUTED)),
+        Role::Follower | Role::PreCandidate | Role::Candidate | Role::Leader => None,
+    }
+}
+
 /// The outline that shows a role: a solid hexagon for a leader, a diamond for a candidate, and otherwise a circle.
 pub(super) fn body_shape(role: Role, membership: Membership, color: TermColor, radius: f64, reach: f64) -> Shape {
     let circle = shape::circle(Point::ORIGIN, radius);
@@ -243,6 +252,7 @@ pub(super) fn body_shape(role: Role, membership: Membership, color: TermColor, r
     let diamond = || shape::rounded_polygon(&regular_polygon(4, reach), reach * 0.4);
     let (outline, fill, pen) = match (role, membership) {
         (Role::Crashed, _) => (circle, STAGE, Pen::new(BAD, 1.6).with(Dash::Dashed)),
+        (Role::Stopped, _) => (circle, STAGE, Pen::new(MUTED, 1.6).with(Dash::Dashed)),
         (Role::Leader, _) => {
             let hexagon = shape::rounded_polygon(&regular_polygon(6, reach * 0.93), reach * 0.14);
             // A paused leader stays hollow.
@@ -302,7 +312,7 @@ fn badges(server: &ServerView) -> impl Iterator<Item = Badge> {
     ];
     let shown = match (server.role, server.disk) {
         (Role::Crashed, DiskState::Failed) => [None, None, disk],
-        (Role::Crashed, _) => [None; 3],
+        (Role::Crashed | Role::Stopped, _) => [None; 3],
         _ => all,
     };
     shown.into_iter().flatten()

@@ -17,6 +17,7 @@ crate::texts! {
     // What is done to servers.
 
     crashes(who: List) = "{who} {who|crashes|crash}.", "{who} 宕机。";
+    stops(who: List) = "{who} {who|stops|stop}.", "{who} 停机。";
     crashes_while_writing(who: List) = "{who} {who|crashes|crash} in the middle of a disk write.", "{who} 在写盘途中宕机。";
     fails_to_write(who: List) = "A disk write fails, so {who} {who|stops|stop}.", "写盘失败，{who} 随即停止运行。";
     loses_disk(who: List) = "{who} {who|loses|lose} everything on {who|its disk|their disks}.", "{who} 磁盘上的数据全部丢失。";

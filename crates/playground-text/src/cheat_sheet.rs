@@ -14,6 +14,7 @@ crate::texts! {
     faults = "Faults", "故障";
     time_out = "Makes S1 start an election", "让 S1 超时，发起选举";
     crash = "Also “S1, S2”, “a follower” or “everybody”", "也可以写“S1, S2”“a follower”“everybody”";
+    stop = "Like a crash, but shown as planned", "效果同宕机，但显示为计划内停机";
     restart = "Starts it again from its disk", "从磁盘恢复并重启";
     pause = "Freezes it. “for” also works with crashes and cuts.", "让它卡住。宕机、断网也能用“for”限定时长。";
     isolate = "Cuts all of its links", "切断它的所有链路";
@@ -21,7 +22,7 @@ crate::texts! {
     partition = "Splits the network into groups", "把网络分成几组";
     heal = "Restores all links", "恢复所有链路";
     drop = "Also “every”, “heartbeat” or “entries”", "也可以写“every”“heartbeat”“entries”";
-    delay = "Until “leave messages alone”", "直到“leave messages alone”为止";
+    delay = "Until “leave messages alone” or the script’s end", "直到“leave messages alone”或脚本结束";
     slow_links = "Slows some links down", "让部分链路变慢";
     stall = "Makes its disk writes wait", "写盘操作全部卡住";
     switch_off = "Turns off one of Raft’s rules", "关掉 Raft 的一条规则";

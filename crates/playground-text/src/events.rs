@@ -21,7 +21,7 @@ crate::texts! {
     message_arrived(message: Text) = "{message} · arrived", "{message} · 已到达";
     message_lost(message: Text) = "{message} · lost in transit", "{message} · 途中丢失";
     message_duplicated(message: Text) = "{message} · duplicated", "{message} · 被复制了一份";
-    message_undeliverable(message: Text) = "{message} · the receiver was down", "{message} · 到达时对方已宕机";
+    message_undeliverable(message: Text) = "{message} · the receiver was down", "{message} · 到达时对方未运行";
 
     // What happened.
 
@@ -41,7 +41,7 @@ crate::texts! {
     sent(server, to) = "{server:name} sent a message to {to:name}", "{server:name} 向 {to:name} 发送消息";
     arrived(server, from) = "{server:name} received a message from {from:name}", "{server:name} 收到 {from:name} 的消息";
     lost(from, to) = "A message from {from:name} to {to:name} was lost", "{from:name} 发给 {to:name} 的消息丢失";
-    undeliverable(from, to) = "{to:name} was down when a message from {from:name} arrived", "{from:name} 的消息到达时，{to:name} 已宕机";
+    undeliverable(from, to) = "{to:name} was down when a message from {from:name} arrived", "{from:name} 的消息到达时，{to:name} 未运行";
     duplicated = "A message was duplicated", "一条消息在网络中多出一份";
     started(server, term) = "{server:name} started in term {term}", "{server:name} 启动，任期 {term}";
     timer_ran_out(server) = "A timer on {server:name} expired", "{server:name} 的定时器到期";

@@ -96,8 +96,8 @@ crate::texts! {
         "条件只在某一时刻判断；请在之后另起一段再检查一次，或者断言某个事件从未发生，如“S1 never crashed”";
     automatic_for_all = "\"set timeouts: automatic\" applies to all servers; for one server, write \"timeouts of S2: manual until 2 s\" in the header",
         "“set timeouts: automatic”对所有节点生效；只针对一个节点时，请在文件头写“timeouts of S2: manual until 2 s”";
-    uses_of_for = "\"for\" only works with a goal, \"crash\", \"pause\", \"isolate\", \"cut\", \"partition\" or \"stall\"",
-        "“for”只能用于目标、“crash”“pause”“isolate”“cut”“partition”或“stall”";
+    uses_of_for = "\"for\" only works with a goal, \"crash\", \"stop\", \"pause\", \"isolate\", \"cut\", \"partition\" or \"stall\"",
+        "“for”只能用于目标、“crash”“stop”“pause”“isolate”“cut”“partition”或“stall”";
     no_client_faults = "clients cannot crash or be cut off; to lose their messages, write \"drop every message from c1\"",
         "客户端不会宕机，也不能被隔离；要丢弃它们的消息，请写“drop every message from c1”";
     no_bandwidth = "the simulated network has no bandwidth limit", "模拟的网络没有带宽限制";

@@ -16,7 +16,7 @@ crate::texts! {
     state_in_short = "state", "状态机";
     state_empty = "empty", "空";
     /// Shown instead of a crashed server's values, which were only in memory.
-    state_down = "down", "已宕机";
+    state_down = "down", "未运行";
     rebuilt_from_log = "These values were in memory. The log is on disk, so the server can rebuild them after a restart.",
         "状态机的值在内存中，日志在磁盘上。重启后，节点用日志重建这些值。";
     rebuilt_from_snapshot(last_index) =
@@ -69,7 +69,7 @@ crate::texts! {
     copies = "Copies on the servers", "各节点上的副本";
     durable = "on disk", "已落盘";
     volatile = "in memory, not on disk yet", "仅在内存中，尚未落盘";
-    durable_and_down = "on disk; the server is down", "已落盘；节点已宕机";
+    durable_and_down = "on disk; the server is down", "已落盘；节点未运行";
     other(term) = "a different entry, from term {term}", "另一个条目，任期 {term}";
     missing = "missing", "没有";
     compacted = "included in the snapshot", "已包含在快照中";
@@ -120,6 +120,7 @@ crate::texts! {
         "任期 {term} 的 Leader {leader:name} 已把它从 {server:name} 的日志中删除。";
     replaced_before(term, server) = "It is no longer in {server:name}’s log: an entry from term {term} replaced it.",
         "{server:name} 的日志中已经没有它：任期 {term} 的条目取代了它。";
+    lost_in_stop(server) = "{server:name} stopped before it was on disk.", "它尚未落盘，{server:name} 就停机了。";
     lost_in_crash(server) = "{server:name} lost it in a crash because it was not on disk yet.", "它尚未落盘，{server:name} 宕机时丢失了它。";
     now_in_snapshot(server) = "{server:name} has compacted this part of its log, so the entry is now covered by its snapshot.",
         "{server:name} 已压缩到此处的日志，由快照代替这个条目。";

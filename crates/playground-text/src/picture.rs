@@ -171,7 +171,7 @@ crate::texts! {
     log = "log", "日志";
     key_committed = "committed", "已提交";
     key_uncommitted = "commit unknown", "未确认提交";
-    key_kept = "on a crashed server's disk", "在宕机节点的磁盘上";
+    key_kept = "kept on disk", "留在磁盘上";
     /// One of the dots beside a leader.
     key_copy = "server with a copy", "已有副本的节点";
     key_vote_or_copy = "vote or copy", "选票或副本";

@@ -369,6 +369,7 @@ crate::texts! {
     /// Explains a lost request.
     no_more_retries = "It will not retry. A write that has already been sent can still be committed, or be lost.",
         "它不再重试。已经发出的写入仍可能提交，也可能丢失。";
+    server_stopped(server) = "{server:name} is stopped, so the client will retry.", "{server:name} 已停机：客户端会重试。";
     server_down(server) = "{server:name} is down, so the client will retry.", "{server:name} 已宕机：客户端会重试。";
     /// Explains a link that was cut.
     cut_one_way = "The link was cut in this direction; messages in flight are lost.", "这个方向的链路已断开，在途消息丢失。";

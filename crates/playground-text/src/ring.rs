@@ -12,6 +12,8 @@ crate::texts! {
     unread(key: &str) = "{key} not read", "{key} 未读到";
     gave_up(outcome: crate::Text) = "gave up: {outcome}", "已放弃：{outcome}";
     crashed = "crashed", "已宕机";
+    stopped = "stopped", "已停机";
+    not_running = "not running", "未运行";
     learner = "learner", "Learner";
     not_a_member = "not a member", "非成员";
 
@@ -57,6 +59,8 @@ crate::texts! {
     shape(server, role: crate::Text, term) = "{server:name}, {role}, term {term}. The outer circle is its timer. Click to crash it, or right-click for its menu",
         "{server:name}，{role}，任期 {term}。外圈是它的定时器。点击：让它宕机；右键：打开菜单";
     plain_shape(server) = "Click to crash {server:name}, or right-click for its menu", "点击：让 {server:name} 宕机；右键：打开菜单";
+    stopped_shape(server) = "{server:name} is stopped. Click to restart it, or right-click for its menu",
+        "{server:name} 已停机。点击：重启它；右键：打开菜单";
     crashed_shape(server) = "{server:name} has crashed. Click to restart it, or right-click for its menu",
         "{server:name} 已宕机。点击：重启它；右键：打开菜单";
 
@@ -107,7 +111,7 @@ crate::texts! {
     legend_wall = "partition: nothing gets through", "网络分区：消息无法通过";
     legend_counted = "a vote or a copy that counts", "已计入的选票或副本";
     legend_majority = "a tally must reach this bar: in Raft, a majority", "计数须达到这条竖线：Raft 要求过半";
-    legend_kept = "faded: on a crashed server’s disk", "褪色：保存在宕机节点的磁盘上";
+    legend_kept = "faded: on disk while the server is down", "褪色：节点未运行，保存在磁盘上";
     legend_clock = "clock fast or slow", "时钟偏快或偏慢";
 
     // The legend of the logs.

@@ -87,6 +87,8 @@ crate::texts! {
     no_voter = "no longer a voter", "不再是投票成员";
     times_out = "times out", "超时";
     gives_up = "gives up", "放弃等待";
+    stops = "stops", "停机";
+    stopped = "stopped", "已停机";
     crashes = "crashes", "宕机";
     crashes_with_vote = "crashes, forgets its vote", "宕机，丢了投票记录";
     crashes_with_entries(count) = "crashes, loses {count} {count|entry|entries}", "宕机，丢了 {count} 个条目";

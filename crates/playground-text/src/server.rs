@@ -46,7 +46,7 @@ crate::texts! {
 
     // Why an action is not possible.
 
-    is_down = "It has crashed", "它已宕机";
+    is_down = "It is not running", "它没有运行";
     is_paused = "It is paused", "它已暂停";
     no_leader = "There is no leader now", "现在没有 Leader";
     leads_already = "It is already the leader", "它已经是 Leader";
@@ -131,6 +131,8 @@ crate::texts! {
     crash_now = "a crash now would lose", "此刻宕机会丢失";
     last_crash = "last crash", "上次宕机";
     whole_disk = "its whole disk (wiped then or later)", "整个磁盘（当时或之后被清空）";
+    last_stop = "last stop", "上次停机";
+    stop_lost = "the last stop lost", "上次停机丢失了";
     crash_lost = "the last crash lost", "上次宕机丢失了";
 
     vote_for_itself = "its vote for itself", "投给自己的选票";
@@ -159,6 +161,7 @@ crate::texts! {
     in_earlier_term(term, why: Text) = "Its role last changed in term {term}. {why}",
         "它的角色上一次转变是在任期 {term}。{why}";
     started = "It started, and every server starts as a follower.", "节点启动时都是 Follower。";
+    stopped = "It was stopped as planned.", "它按计划停机了。";
     crashed = "It crashed.", "它宕机了。";
     majority_would_vote = "A majority would vote for it, so it becomes a candidate.", "过半节点预投票同意：正式竞选。";
     won(votes, needed) = "It won {votes} {votes|vote|votes} and needed {needed}.", "获得 {votes} 票，需要 {needed} 票。";

@@ -149,6 +149,7 @@ crate::texts! {
 
     // What was done to servers.
 
+    stopped(server) = "{server:name} stopped", "{server:name} 停机";
     crashed(server) = "{server:name} crashed", "{server:name} 宕机";
     restarted(server) = "{server:name} restarted", "{server:name} 重启";
     joined(server) = "{server:name} started for the first time", "{server:name} 首次启动";

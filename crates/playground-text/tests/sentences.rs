@@ -107,7 +107,7 @@ fn message_texts_include_their_fate() {
     check(
         &events::message_undeliverable(messages::heartbeat(1, 2)),
         "S1 sends S2 a heartbeat · the receiver was down",
-        "S1 向 S2 发送心跳 · 到达时对方已宕机",
+        "S1 向 S2 发送心跳 · 到达时对方未运行",
     );
 }
 

@@ -61,7 +61,11 @@ fn describe_branch(timeline: &Timeline, index: usize) -> Branch {
 /// The time and description of a recording's command, or `None` if the commands end before `position`.
 fn command_at(recording: &Recording, position: usize) -> Option<(u64, Text)> {
     let (moment, command) = recording.commands.get(position)?;
-    Some((moment.at.0, describe_command(command)))
+    let text = match command {
+        Command::Crash { server } if recording.is_planned_stop(position) => story::stopped(server.0),
+        _ => describe_command(command),
+    };
+    Some((moment.at.0, text))
 }
 
 fn describe_command(command: &Command) -> Text {
@@ -172,6 +176,7 @@ fn server_name(server: Option<NodeId>) -> Text {
 pub(super) fn condition(status: ServerStatus) -> Text {
     match status {
         ServerStatus::Crashed => ring::crashed(),
+        ServerStatus::Stopped => ring::stopped(),
         ServerStatus::Paused => ring::paused(),
         ServerStatus::Follower => ring::follower(),
         ServerStatus::PreCandidate => ring::pre_candidate(),

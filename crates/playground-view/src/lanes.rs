@@ -87,6 +87,7 @@ fn stretch_begun_by(milestone: &Milestone, before: Option<&Stretch>) -> Option<S
         MilestoneKind::Elected(term) => (Role::Leader, term.0),
         MilestoneKind::BecameFollower(term) | MilestoneKind::Started(term) => (Role::Follower, term.0),
         MilestoneKind::Crashed => (Role::Crashed, term_before),
+        MilestoneKind::Stopped => (Role::Stopped, term_before),
         MilestoneKind::Committed(_) | MilestoneKind::Violated => return None,
     };
     Some(Stretch {

@@ -81,6 +81,7 @@ pub(super) fn to_example(
         presentation,
         sequence,
         stops,
+        planned_stops: play.recording.planned_stops.clone(),
     }
 }
 

@@ -34,7 +34,11 @@ pub(super) fn marks(milestones: &[Milestone], span_us: u64) -> Vec<Mark> {
                 next_commit_mark_us = at_us + span_us / COMMIT_MARKS_MAX;
                 MarkKind::Committed
             }
-            MilestoneKind::BeganPreVote(_) | MilestoneKind::BecameCandidate(_) | MilestoneKind::BecameFollower(_) => {
+            // A planned stop is no fault, and its lane shows it.
+            MilestoneKind::Stopped
+            | MilestoneKind::BeganPreVote(_)
+            | MilestoneKind::BecameCandidate(_)
+            | MilestoneKind::BecameFollower(_) => {
                 continue;
             }
         };

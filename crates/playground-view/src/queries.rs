@@ -1,8 +1,11 @@
 //! Queries about the simulated cluster that are shared by several parts of the view and the session.
 
+use playground_model::Role;
 use playground_model::members::KnownMembers;
 use raft_core::{Configuration, Index, Node, NodeId, Rule, Rules};
 use raft_sim::{Client, ClientId, Command, Moment, Operation, Serial, Server, Timeline, World, kv};
+
+use crate::explain::flight;
 
 /// The running leader with the highest term.
 pub fn leader_node(world: &World) -> Option<&Node<kv::Command>> {
@@ -71,7 +74,14 @@ pub(crate) fn known_members(world: &World, server: &Server) -> KnownMembers {
     }
 }
 
-/// Whether a server exists and has crashed.
+/// Whether a server is down after a planned stop.
+pub(crate) fn is_stopped(world: &World, server: NodeId) -> bool {
+    world
+        .server(server)
+        .is_some_and(|server| flight::role(server) == Role::Stopped)
+}
+
+/// Whether a server exists and has crashed or stopped.
 pub fn is_down(world: &World, server: NodeId) -> bool {
     world.server(server).is_some_and(|server| server.node().is_none())
 }

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use playground_model::{DiskState, Electorate, LogAfterCrash, Membership, Role, ServerView, Timer, TimerKind};
+use playground_model::{DiskState, Electorate, LogAfterCrash, Membership, ServerView, Timer, TimerKind};
 use playground_text::story;
 use raft_core::{Node, NodeId, Role as CoreRole, Settings};
 use raft_sim::{World, kv};
@@ -117,7 +117,7 @@ fn common_fields(world: &World, server: &raft_sim::Server) -> ServerView {
         name: story::server(id.0),
         note: None,
         comparison: None,
-        role: Role::Crashed,
+        role: role(server),
         term: 0,
         leader: None,
         timer: None,

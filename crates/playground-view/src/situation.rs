@@ -12,15 +12,15 @@ mod writes;
 
 use std::cmp::Reverse;
 
-use playground_model::{AnswerView, label};
 use playground_model::situation::{Campaign, Errand, Leader, Shortage, Situation};
+use playground_model::{AnswerView, label};
 use raft_core::{Node, NodeId, Role, Rules, Term};
 use raft_sim::{Client, Command, Milestone, MilestoneKind, Operation, Timeline, World, kv};
 
 use self::leaders::describe_leader;
 use self::writes::writes;
 use super::majorities::{can_answer, current_members, electorate, supporters_among};
-use super::queries::{down_servers, past_commands, running_nodes};
+use super::queries::{down_servers, is_stopped, past_commands, running_nodes};
 use super::quorum::quorum;
 
 pub fn situation_at(timeline: &Timeline) -> Situation {
@@ -37,6 +37,7 @@ pub fn situation_at(timeline: &Timeline) -> Situation {
         shortage: lacks_majority(world).then(|| shortage(world)),
         candidates: active.filter_map(|node| Some((node.id().0, campaign(node)?))).collect(),
         down: down_servers(world).map(|server| server.0).collect(),
+        has_planned_stop: down_servers(world).any(|server| is_stopped(world, server)),
         stalled: stalled_voters(world),
         has_begun: running_nodes(world).any(|node| node.current_term() > Term(0)),
         is_raft: is_raft(world),

@@ -49,7 +49,7 @@ impl Judge {
     /// Creates a judge for a task that starts at the moment `begin` of a recording.
     pub fn new(task: &Task, recording: &Recording, begin: Moment) -> Judge {
         let mut start = recording.clone();
-        start.commands.retain(|(moment, _)| moment.step < begin.step);
+        start.truncate_at_step(begin.step);
         Judge {
             allowed: task.allowed.clone(),
             progress: GoalProgress::new(task.goals.clone(), &start, begin),

@@ -121,7 +121,9 @@ impl GoalProgress {
 
     /// Whether the part replayed so far is a prefix of this history.
     fn is_prefix_of(&self, recording: &Recording, until: Moment) -> bool {
-        let Recording { config, seed, commands } = &self.replayed;
+        let Recording {
+            config, seed, commands, ..
+        } = &self.replayed;
         let is_ahead = |moment: Moment| moment.step >= self.replayer.world.steps() && moment.at >= self.now;
         let next = recording.commands.get(commands.len());
         (config, seed) == (&recording.config, &recording.seed)

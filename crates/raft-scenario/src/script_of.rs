@@ -156,7 +156,12 @@ impl<'a> ScriptWriter<'a> {
     fn choose_wording(&self, at: Instant, end_step: u64) -> (String, usize) {
         let world = &self.player.world;
         let (_, command) = &self.recording.commands[self.player.commands_done];
-        let candidates = wordings(command, world);
+        let candidates = match command {
+            Command::Crash { server } if self.recording.is_planned_stop(self.player.commands_done) => {
+                vec![format!("stop S{server}")]
+            }
+            _ => wordings(command, world),
+        };
         for wording in &candidates {
             if let Some(command_count) = self.commands_covered(wording, at, end_step) {
                 return (wording.clone(), command_count);

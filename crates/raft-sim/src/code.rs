@@ -135,7 +135,9 @@ impl Code {
     }
 
     fn to_bytes(&self) -> Vec<u8> {
-        let Recording { config, seed, commands } = &self.recording;
+        let Recording {
+            config, seed, commands, ..
+        } = &self.recording;
         let mut w = Writer::default();
         let head = Head {
             engine: self.engine,
@@ -168,7 +170,7 @@ impl Code {
         r.bits.check().map_err(in_section(CodeSection::Moment))?;
         r.bits.end().map_err(in_section(CodeSection::End))?;
         Ok(Code {
-            recording: Recording { config, seed, commands },
+            recording: Recording::with_commands(config, seed, commands),
             moment,
             engine,
             trace,

@@ -73,6 +73,8 @@ pub struct ServerSummary {
 pub enum ServerStatus {
     /// The server is down.
     Crashed,
+    /// The server is down after a planned stop.
+    Stopped,
     /// The server is paused.
     Paused,
     /// The server is a follower.
@@ -174,7 +176,10 @@ impl ServerSummary {
             // A crashed server has only its disk. The commit index is not stored, but a snapshot is always committed.
             let stable = server.disk().stable();
             return ServerSummary {
-                condition: ServerStatus::Crashed,
+                condition: match server.crash() {
+                    Some(crash) if crash.is_planned => ServerStatus::Stopped,
+                    _ => ServerStatus::Crashed,
+                },
                 term: stable.hard_state.current_term,
                 voted_for: stable.hard_state.voted_for,
                 leader: None,

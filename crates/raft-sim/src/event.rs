@@ -136,6 +136,8 @@ pub enum EventKind {
         lost_term: Option<Term>,
         /// The vote in that term, if it is not on disk.
         lost_vote: Option<NodeId>,
+        /// Whether a script calls this a planned stop. It is not part of the trace hash.
+        is_planned: bool,
     },
     /// One of the server's timers expired.
     TimerFired,

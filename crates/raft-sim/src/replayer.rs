@@ -48,7 +48,11 @@ impl Replayer {
         match self.next_command(recording) {
             Some((moment, command)) => {
                 self.world.idle_until(moment.at);
-                self.world.command(command, observer);
+                if recording.is_planned_stop(self.commands_done) {
+                    self.world.planned_command(command, observer);
+                } else {
+                    self.world.command(command, observer);
+                }
                 self.commands_done += 1;
                 true
             }

@@ -67,15 +67,17 @@ pub(crate) struct NodeTimer {
     pub(crate) set_by: EventId,
 }
 
-/// What a crash does to the disk write in progress.
+/// Why a server goes down, and what that does to the disk write in progress.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum InterruptedWrite {
+pub(crate) enum CrashKind {
     /// None of the write reaches the disk.
-    Lost,
+    Sudden,
+    /// The same, but a script calls it a planned stop.
+    Planned,
     /// The first part of the write reaches the disk.
     Torn,
     /// The write has failed, which is what stops the server.
-    Failed,
+    FailedWrite,
 }
 
 /// A client's write, and its position in the log.
@@ -115,6 +117,8 @@ pub struct Crash {
     pub lost_vote: Option<NodeId>,
     /// Whether the server stopped because a write to its disk failed.
     pub is_disk_failure: bool,
+    /// Whether a script calls this a planned stop.
+    pub is_planned: bool,
 }
 
 /// An election that a server won, with the members and the rules of that moment.
@@ -172,11 +176,11 @@ impl Server {
     }
 
     /// Crashes the server and returns what it has lost.
-    pub(crate) fn stop(&mut self, at: Instant, write: InterruptedWrite, committed: Option<&Log<kv::Command>>) -> Crash {
+    pub(crate) fn stop(&mut self, at: Instant, kind: CrashKind, committed: Option<&Log<kv::Command>>) -> Crash {
         let running = self.running.take().expect("only a running server can crash");
-        let last_torn_entry = match write {
-            InterruptedWrite::Torn => self.disk.tear_write(),
-            InterruptedWrite::Lost | InterruptedWrite::Failed => None,
+        let last_torn_entry = match kind {
+            CrashKind::Torn => self.disk.tear_write(),
+            CrashKind::Sudden | CrashKind::Planned | CrashKind::FailedWrite => None,
         };
         self.disk.crash();
 
@@ -190,7 +194,8 @@ impl Server {
             on_disk: self.disk.stable().log.last_index(),
             lost_term,
             lost_vote,
-            is_disk_failure: write == InterruptedWrite::Failed,
+            is_disk_failure: kind == CrashKind::FailedWrite,
+            is_planned: kind == CrashKind::Planned,
         };
         self.crash = Some(crash);
         self.applied_before_crashes = self.applied_before_crashes.max(running.node.commit_index());

@@ -403,9 +403,7 @@ impl Timeline {
 
     /// Makes the cursor the end of the history, dropping the commands, checkpoints and journal entries after it.
     pub fn forget_future(&mut self) {
-        Arc::make_mut(&mut self.recording)
-            .commands
-            .truncate(self.player.commands_done);
+        Arc::make_mut(&mut self.recording).truncate(self.player.commands_done);
         self.end_at_cursor();
     }
 

@@ -23,7 +23,9 @@ const GOLDEN: &str = include_str!("codes.txt");
 /// Describes the meaning of a code, line by line.
 fn describe(code: &Code) -> String {
     let Code {
-        recording: Recording { config, seed, commands },
+        recording: Recording {
+            config, seed, commands, ..
+        },
         moment,
         engine,
         trace,

@@ -82,6 +82,7 @@ fn time_seek(history: &History, permille: usize) -> Duration {
 fn write_trace(events: usize, file: &Path) {
     let write_interval_us = 20_000;
     let recording = Recording {
+        planned_stops: Vec::new(),
         config: Config {
             workload: Some(Workload::puts(write_interval_us)),
             ..Config::default()

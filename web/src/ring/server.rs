@@ -143,6 +143,7 @@ pub(crate) fn role_class(role: Role) -> &'static str {
         Role::Candidate => "candidate",
         Role::Leader => "leader",
         Role::Crashed => "crashed",
+        Role::Stopped => "stopped",
     }
 }
 
@@ -188,6 +189,7 @@ fn tooltip(server: &ServerView, layers: Layers, locale: Locale) -> String {
     }
     match server.role {
         Role::Crashed => words::crashed_shape(server.id),
+        Role::Stopped => words::stopped_shape(server.id),
         _ if !layers.has(Layers::DEFAULT) => words::plain_shape(server.id),
         role => words::shape(server.id, role.word(), server.term),
     }

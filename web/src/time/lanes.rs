@@ -181,14 +181,14 @@ fn empty_lane(row: u64) -> Html {
     html! { <rect class="lane" y={y.to_string()} height={EMPTY_LANE_HEIGHT_PX.to_string()} width="100%" /> }
 }
 
-/// Adds a stretch to a path. Roles differ in height as well as in color. A crashed server gets two dashed lines.
+/// Adds a stretch to a path. Roles differ in height as well as in color. A server that is down gets dashed lines.
 fn add_bar(path: &mut String, role: Role, Range { start, end }: Range<u64>, row: u64) {
     let middle = LANE_HEIGHT_PX * row + LANE_HEIGHT_PX / 2;
     let height: u32 = match role {
         Role::Leader => 11,
         Role::PreCandidate | Role::Candidate => 8,
         Role::Follower => 5,
-        Role::Crashed => {
+        Role::Crashed | Role::Stopped => {
             let _ = write!(path, "M{start} {middle}m0 -1.5H{end}M{start} {middle}m0 1.5H{end}");
             return;
         }

@@ -34,7 +34,7 @@ const HEAD_DOWN: &str = "l-4 -8h8z";
 
 /// The diagram, with a sentence about the last transition.
 pub(crate) fn view(diagram: &RoleDiagram, ui: &Ui) -> Html {
-    let label = server::role_diagram(diagram.now.map_or_else(ring::crashed, role_name));
+    let label = server::role_diagram(diagram.now.map_or_else(ring::not_running, role_name));
     html! {
         <div class="role-diagram">
             { drawing(diagram, Some(label), ui.locale) }

@@ -20,7 +20,7 @@ use playground_text::{Text, sequence as words};
 use super::canvas::{Canvas, PITCH_MIN, Phase, block_width, line_height, text_block, wrap_lines};
 use super::{Part, Target};
 use crate::layout::{Font, Rect};
-use crate::palette::{BAD, INK, PANEL, STAGE, Shade, WIRE};
+use crate::palette::{BAD, INK, MUTED, PANEL, STAGE, Shade, WIRE};
 use crate::shape::{self, Pen, Shape};
 
 pub(super) const FONT: Font = Font::regular(12.0);
@@ -157,6 +157,7 @@ impl Canvas<'_> {
         match role {
             Role::Leader => Style::new(color.line, color.line, PANEL),
             Role::Crashed => Style::of_fact(BAD, BAD),
+            Role::Stopped => Style::of_fact(MUTED, MUTED),
             Role::Follower | Role::PreCandidate | Role::Candidate => Style::new(color.fill, color.line, INK),
         }
     }

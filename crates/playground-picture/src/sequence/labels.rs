@@ -179,6 +179,7 @@ impl Subject<'_> {
             Role::Candidate => words::candidate(),
             Role::Leader => words::leader(),
             Role::Crashed => return words::down(),
+            Role::Stopped => return words::stopped(),
         };
         if term > 0 && self.layers.has(Layer::Terms) {
             words::with_comma(title, words::term(term))

@@ -106,6 +106,7 @@ impl Canvas<'_> {
         match role {
             _ if phase.is_paused => Pen::new(MUTED, PAUSED_LINE_WIDTH).with(Dash::Dashed),
             Role::Crashed => Pen::new(BAD, CRASHED_LINE_WIDTH).with(Dash::Dotted),
+            Role::Stopped => Pen::new(MUTED, CRASHED_LINE_WIDTH).with(Dash::Dotted),
             Role::Leader if self.subject.layers.has(Layer::Leader) => Pen::new(color, LEADER_LINE_WIDTH),
             _ => Pen::new(WIRE, LINE_WIDTH),
         }

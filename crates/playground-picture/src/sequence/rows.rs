@@ -414,5 +414,8 @@ impl<'a> Orderer<'a> {
 
 /// Whether a message's end is on its receiver's lifeline.
 pub(super) fn reaches_receiver(message: &Message) -> bool {
-    matches!(message.end, Some((_, Fate::Arrived | Fate::ReceiverDown)))
+    matches!(
+        message.end,
+        Some((_, Fate::Arrived | Fate::ReceiverDown | Fate::ReceiverStopped))
+    )
 }

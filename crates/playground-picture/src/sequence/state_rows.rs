@@ -11,7 +11,7 @@ use playground_model::label::Conditional;
 use playground_model::sequence::{Item, Standing};
 use playground_model::states::{Count, ServerState, States};
 use playground_model::{
-    Actor, EntryState, EntryView, Layer, Layers, LogTail, NO_OP_LABEL, Role, TallyGroup, VoteMark, VoteState,
+    Actor, EntryState, EntryView, Layer, Layers, LogTail, NO_OP_LABEL, TallyGroup, VoteMark, VoteState,
 };
 use playground_text::{Text, logs, picture, sequence as words, story, trace};
 
@@ -254,7 +254,7 @@ fn voters_cell(state: &ServerState) -> Cell {
 }
 
 fn values_cell(state: &ServerState) -> Cell {
-    if state.standing.role == Role::Crashed {
+    if state.standing.role.is_down() {
         Cell::nothing()
     } else if state.values.is_empty() {
         Cell::plain(logs::state_empty())

@@ -202,7 +202,7 @@ impl Canvas<'_> {
             }
             CellKind::Role(standing) => match standing.role {
                 Role::Crashed => BAD,
-                Role::Follower => INK,
+                Role::Follower | Role::Stopped => INK,
                 Role::Leader | Role::Candidate | Role::PreCandidate => self.term_color(standing.term).line,
             },
             CellKind::Entry { term, state } => {

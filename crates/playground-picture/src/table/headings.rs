@@ -115,7 +115,7 @@ impl Picture {
         let color = match server.role {
             Role::Leader | Role::Candidate => self.term_color(server.term).line,
             Role::Crashed => BAD,
-            Role::Follower | Role::PreCandidate => MUTED,
+            Role::Follower | Role::PreCandidate | Role::Stopped => MUTED,
         };
         let title_start = if is_title_below {
             below

@@ -110,8 +110,10 @@ impl GestureFinder {
         }
         let kind = events.first().and_then(|event| match event.kind {
             EventKind::Commanded(Command::TimeOut { server }) => {
-                let has_election_timer =
-                    !matches!(role(timeline.world().server(server)?), Role::Leader | Role::Crashed);
+                let has_election_timer = !matches!(
+                    role(timeline.world().server(server)?),
+                    Role::Leader | Role::Crashed | Role::Stopped
+                );
                 has_election_timer.then_some(GestureKind::Timeout { server: server.0 })
             }
             EventKind::Commanded(Command::Drop { message })

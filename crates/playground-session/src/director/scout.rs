@@ -226,7 +226,7 @@ impl Scout {
 
 fn awaits_election(world: &World) -> bool {
     let mut roles = world.servers().iter().map(role);
-    roles.all(|role| matches!(role, Role::Follower | Role::Crashed))
+    roles.all(|role| matches!(role, Role::Follower | Role::Crashed | Role::Stopped))
 }
 
 fn flight_of(timeline: &Timeline, packet: &InFlight) -> Flight {

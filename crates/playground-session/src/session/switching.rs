@@ -68,6 +68,9 @@ impl Session {
         if let Some(index) = self.experiment_in_memory(&decoded) {
             self.bench.go_to_cluster(index);
         } else if let Some(mut session) = self.take_replayed(code) {
+            if let Some(open) = self.example.open() {
+                session.bench.show_stops_of(open.recording());
+            }
             session.example = std::mem::take(&mut self.example);
             self.take_over(session);
         }
@@ -141,9 +144,10 @@ impl Session {
 
     /// Opens an example at the caption with the index `stop`. An example with an invalid code is ignored.
     pub(super) fn open_example(&mut self, example: Rc<Example>, stop: usize) {
-        let Ok(Code { recording, .. }) = Code::decode(&example.code) else {
+        let Ok(Code { mut recording, .. }) = Code::decode(&example.code) else {
             return;
         };
+        recording.planned_stops.clone_from(&example.planned_stops);
         let timeline = match self.prepared_history.take() {
             Some(prepared) if *prepared.recording() == recording => *prepared,
             _ => Timeline::replay(recording),

@@ -109,21 +109,26 @@ pub(super) fn crashes(section: &mut FieldList, timeline: &Timeline, server: &raf
         section.values(words::crash_now(), losses);
     }
 
-    if let Some((crashed_at, unsaved)) = last_crash(timeline, server) {
-        section.value(words::last_crash(), controls::seconds(crashed_at.0));
+    if let Some((crashed_at, unsaved, is_planned)) = last_crash(timeline, server) {
+        let (when, lost) = if is_planned {
+            (words::last_stop(), words::stop_lost())
+        } else {
+            (words::last_crash(), words::crash_lost())
+        };
+        section.value(when, controls::seconds(crashed_at.0));
         let mut losses = if was_erased_since(timeline, server.id(), crashed_at) {
             vec![words::whole_disk()]
         } else {
             describe_unsaved(server.id(), &unsaved)
         };
         losses.push(words::memory());
-        section.values(words::crash_lost(), losses);
+        section.values(lost, losses);
     }
 }
 
-/// When the server last crashed, and what it lost. A server keeps this record only while it is down, so after a restart
-/// the crash is looked up in the timeline's events.
-fn last_crash(timeline: &Timeline, server: &raft_sim::Server) -> Option<(Instant, UnsavedState)> {
+/// When the server last crashed, what it lost, and whether that was a planned stop. A server keeps this record only
+/// while it is down, so after a restart the crash is looked up in the timeline's events.
+fn last_crash(timeline: &Timeline, server: &raft_sim::Server) -> Option<(Instant, UnsavedState, bool)> {
     if let Some(crash) = server.crash() {
         let unsaved = UnsavedState {
             last_durable: crash.kept,
@@ -131,7 +136,7 @@ fn last_crash(timeline: &Timeline, server: &raft_sim::Server) -> Option<(Instant
             term: crash.lost_term,
             vote: crash.lost_vote,
         };
-        return Some((crash.at, unsaved));
+        return Some((crash.at, unsaved, crash.is_planned));
     }
 
     let events_so_far = timeline.world().events();
@@ -143,6 +148,7 @@ fn last_crash(timeline: &Timeline, server: &raft_sim::Server) -> Option<(Instant
                 had,
                 lost_term,
                 lost_vote,
+                is_planned,
                 ..
             } = event.kind
         {
@@ -152,7 +158,7 @@ fn last_crash(timeline: &Timeline, server: &raft_sim::Server) -> Option<(Instant
                 term: lost_term,
                 vote: lost_vote,
             };
-            return Some((event.at, unsaved));
+            return Some((event.at, unsaved, is_planned));
         }
     }
     None

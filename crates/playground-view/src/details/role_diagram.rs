@@ -104,6 +104,7 @@ fn explain_change(
     let Some(reason) = change.reason else {
         // Crashes and starts have no reason. For any other change, the timeline has already discarded the event.
         return match (from, change.to) {
+            (_, None) if server.crash().is_some_and(|crash| crash.is_planned) => (words::stopped(), None),
             (_, None) => (words::crashed(), None),
             (None, Some(_)) => (words::started(), Some(Paper("5.2"))),
             (Some(_), Some(_)) => (words::long_ago(), None),

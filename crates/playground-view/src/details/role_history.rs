@@ -116,7 +116,7 @@ fn role_milestone(timeline: &Timeline, milestone: &Milestone) -> Option<RoleMile
         MilestoneKind::BeganPreVote(_) => Some(RoleState::PreCandidate),
         MilestoneKind::BecameCandidate(_) => Some(RoleState::Candidate),
         MilestoneKind::Elected(_) => Some(RoleState::Leader),
-        MilestoneKind::Crashed => None,
+        MilestoneKind::Crashed | MilestoneKind::Stopped => None,
         MilestoneKind::Committed(_) | MilestoneKind::Violated => return None,
     };
     let is_start = matches!(milestone.kind, MilestoneKind::Started(_));

@@ -13,6 +13,7 @@ pub fn role(server: &raft_sim::Server) -> Role {
         Some(CoreRole::PreCandidate(_)) => Role::PreCandidate,
         Some(CoreRole::Candidate(_)) => Role::Candidate,
         Some(CoreRole::Leader(_)) => Role::Leader,
+        None if server.crash().is_some_and(|crash| crash.is_planned) => Role::Stopped,
         None => Role::Crashed,
     }
 }

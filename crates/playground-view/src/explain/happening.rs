@@ -44,6 +44,7 @@ pub struct Happening {
 pub enum What {
     // The actions of a script or a user.
     Crashes,
+    Stops,
     CrashesWhileWriting,
     FailsToWrite,
     LosesDisk,
@@ -373,7 +374,15 @@ impl What {
         self.is_restart()
             || matches!(
                 self,
-                Crashes | CrashesWhileWriting | LosesDisk | Pauses | Resumes | DiskStalls | DiskResumes | Links(_)
+                Crashes
+                    | Stops
+                    | CrashesWhileWriting
+                    | LosesDisk
+                    | Pauses
+                    | Resumes
+                    | DiskStalls
+                    | DiskResumes
+                    | Links(_)
             )
     }
 

@@ -26,7 +26,7 @@ pub fn narration(scene: &Scene, layers: Layers) -> Headline {
     match &scene.subtitle {
         Some(subtitle) => Headline {
             main: subtitle.text.clone(),
-            detail: scene.situation.shortage.map(|shortage| describe_shortage(shortage).0),
+            detail: (scene.situation.shortage).map(|shortage| describe_shortage(&scene.situation, shortage).0),
         },
         None => headline(scene, layers),
     }
@@ -65,12 +65,12 @@ fn describe_surprise(situation: &Situation) -> Option<Text> {
 
 fn cluster_headline(situation: &Situation, layers: Layers) -> Headline {
     let (main, consequence) = if let Some(shortage) = situation.shortage {
-        describe_shortage(shortage)
+        describe_shortage(situation, shortage)
     } else {
         match &situation.leaders[..] {
             // A stalled disk can block every election, so it matters more than a pending write.
             [] if !situation.stalled.is_empty() => return stalled_election_headline(situation),
-            [] => (describe_election(situation), down_names(situation).map(words::down)),
+            [] => (describe_election(situation), describe_down(situation)),
             [leader] if leader.standing == Standing::Sound => return sound_leader_headline(situation, leader, layers),
             [new, old, ..] if new.standing == Standing::Sound => describe_two_leaders(new, old),
             [leader, ..] => describe_troubled_leader(leader),
@@ -94,9 +94,9 @@ fn stalled_election_headline(situation: &Situation) -> Headline {
     }
 }
 
-fn describe_shortage(shortage: Shortage) -> (Text, Option<Text>) {
+fn describe_shortage(situation: &Situation, shortage: Shortage) -> (Text, Option<Text>) {
     match shortage {
-        Shortage::AllDown => (words::all_down(), Some(words::disks_remain())),
+        Shortage::AllDown => (describe_all_down(situation), Some(words::disks_remain())),
         Shortage::TooFewRunning => (words::too_few(), Some(words::bring_one_back())),
         Shortage::Disconnected => (words::no_side(), Some(words::heal_to_go_on())),
     }
@@ -141,7 +141,7 @@ fn news_headline(scene: &Scene, layers: Layers) -> Headline {
             detail: latest,
         },
         None if scene.situation.shortage == Some(Shortage::AllDown) => Headline {
-            main: words::all_down(),
+            main: describe_all_down(&scene.situation),
             detail: None,
         },
         None => Headline {
@@ -261,6 +261,9 @@ fn describe_absence(situation: &Situation, leader: &Leader) -> Option<Text> {
         return None;
     }
     Some(match down_names(situation) {
+        Some(down) if leader.misses_those_down && situation.has_planned_stop => {
+            words::majority_without_stopped(down, server, reached, voters)
+        }
         Some(down) if leader.misses_those_down => words::majority_without(down, server, reached, voters),
         _ => words::majority_left(server, reached, voters),
     })
@@ -349,6 +352,23 @@ fn describe_detour(write: &Write, layers: Layers) -> Option<Text> {
         words::committed_elsewhere
     };
     doubled.or_else(|| failed_at.map(|server| retried(server, &write.label)))
+}
+
+fn describe_down(situation: &Situation) -> Option<Text> {
+    let sentence = if situation.has_planned_stop {
+        words::not_running
+    } else {
+        words::down
+    };
+    down_names(situation).map(sentence)
+}
+
+fn describe_all_down(situation: &Situation) -> Text {
+    if situation.has_planned_stop {
+        words::none_running()
+    } else {
+        words::all_down()
+    }
 }
 
 fn down_names(situation: &Situation) -> Option<Vec<Text>> {

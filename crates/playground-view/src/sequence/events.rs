@@ -137,7 +137,10 @@ impl Listener {
                 }
             }
             EventKind::Lost { message, .. } => self.recorder.end(message.0, Fate::Lost),
-            EventKind::Undeliverable { message, .. } => self.recorder.end(message.0, Fate::ReceiverDown),
+            EventKind::Undeliverable { message, .. } => {
+                let fate = self.fate_at_down_server(event).unwrap_or(Fate::ReceiverDown);
+                self.recorder.end(message.0, fate);
+            }
             EventKind::Violated(violation) => {
                 let text = property::stall(violation.property)
                     .unwrap_or_else(|| words::violated(property::name(violation.property)));
@@ -194,6 +197,14 @@ impl Listener {
             EventKind::Started { term } => self.observe_start(server, term),
             EventKind::Paused => self.add_badge(id, Badge::Pauses),
             EventKind::Resumed => self.add_badge(id, Badge::Resumes),
+            EventKind::Crashed { is_planned: true, .. } => {
+                let stopped = Standing {
+                    role: Role::Stopped,
+                    term: 0,
+                };
+                self.recorder
+                    .change(id, Some(stopped), Badge::Fact(words::stops(), Layers::NONE));
+            }
             EventKind::Crashed {
                 kept, had, lost_vote, ..
             } => {
@@ -302,6 +313,15 @@ impl Listener {
     /// The role that the diagram shows so far. The world can be ahead of it, because it has finished the whole step.
     fn recorded_role(&self, server: u64) -> Option<Role> {
         Some(self.recorder.standing(server)?.role)
+    }
+
+    /// The fate of a message to the event's server, if the diagram shows that server as down.
+    fn fate_at_down_server(&self, event: &Event) -> Option<Fate> {
+        match self.recorded_role(event.server?.0)? {
+            Role::Crashed => Some(Fate::ReceiverDown),
+            Role::Stopped => Some(Fate::ReceiverStopped),
+            Role::Follower | Role::PreCandidate | Role::Candidate | Role::Leader => None,
+        }
     }
 
     /// Adds a badge that is drawn only if `layer` is on.

@@ -203,9 +203,7 @@ impl Recorder {
             return false;
         };
         let link = self.links.get(&(from, to));
-        let is_down = self
-            .standing(receiver)
-            .is_some_and(|standing| standing.role == Role::Crashed);
+        let is_down = self.standing(receiver).is_some_and(|standing| standing.role.is_down());
         let is_unreachable = is_down || link.is_some_and(|link| link.was_lost);
         match content.kind {
             MessageKind::Heartbeat => true,
@@ -313,7 +311,7 @@ impl Recorder {
         }
 
         // Show the first loss on a link, and the first message that gets through again.
-        if has_other_fate && fate != Fate::ReceiverDown {
+        if has_other_fate && !matches!(fate, Fate::ReceiverDown | Fate::ReceiverStopped) {
             self.show_from_now(Some(location));
         }
         self.keep_if_captioned(location);

@@ -151,6 +151,8 @@ fn remaining_lease_us(world: &World, server: &Server) -> Option<u64> {
 fn title(world: &World, server: &Server, view: &ServerView, log: &LogTail) -> Text {
     if view.role == Role::Crashed {
         words::down()
+    } else if view.role == Role::Stopped {
+        words::stopped()
     } else if view.paused {
         words::paused()
     } else if view.timer.is_some_and(|timer| timer.kind == TimerKind::ElectionDelay) {

@@ -101,6 +101,13 @@ impl Instruction {
         Ok(commands)
     }
 
+    pub(crate) fn is_planned_stop(&self) -> bool {
+        match self {
+            Instruction::For(fault, _) => fault.is_planned_stop(),
+            _ => matches!(self, Instruction::To(ServerAction::Stop, _)),
+        }
+    }
+
     /// A server that does not exist yet, but whose links the instruction changes.
     pub(crate) fn future_server(&self, world: &World) -> Option<NodeId> {
         let named: Vec<&ServerSelector> = match self {

@@ -7,7 +7,7 @@ mod links;
 mod set;
 
 use playground_text::{grammar, mistakes};
-use raft_sim::Clock;
+use raft_sim::{ClientId, Clock};
 
 use super::{Instruction, MessageFault, MessageScope, ServerAction};
 use crate::error::ParseError;
@@ -20,11 +20,11 @@ use crate::setting::{parse_disk_config, parse_rule};
 impl Instruction {
     /// Parses an instruction. A fault that can end by itself can have a duration: "crash S1 for 100 ms".
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
-        use ServerAction::{Crash, CrashWhileWriting, Isolate, Pause, Stall};
+        use ServerAction::{Crash, CrashWhileWriting, Isolate, Pause, Stall, Stop};
         let instruction = Instruction::parse_untimed(line)?;
         let can_end = matches!(
             instruction,
-            Instruction::To(Crash | CrashWhileWriting | Pause | Stall | Isolate, _)
+            Instruction::To(Crash | Stop | CrashWhileWriting | Pause | Stall | Isolate, _)
                 | Instruction::Links { cut: true, .. }
                 | Instruction::Partition(_)
         );
@@ -43,8 +43,10 @@ impl Instruction {
         }
         if line.accept_any(&["stop the workload", "stop workload", "stop the clients"]) {
             Ok(Instruction::StopWorkload)
-        } else if line.accept_any(&["crash", "kill", "stop", "shut down", "shutdown", "fail"]) {
-            Instruction::parse_crash(line)
+        } else if line.accept_any(&["crash", "kill", "fail"]) {
+            Instruction::parse_crash(line, ServerAction::Crash)
+        } else if line.accept_any(&["stop", "shut down", "shutdown"]) {
+            Instruction::parse_crash(line, ServerAction::Stop)
         } else if let Some(change) = Instruction::parse_link_change(line)? {
             Ok(change)
         } else if line.accept("drop") {
@@ -100,16 +102,15 @@ impl Instruction {
             parse_rule(line).map(|rule| Instruction::Rule(rule, true))
         } else if line.accept("set") {
             Instruction::parse_set(&start, line)
-        } else if let Some(client) = line.optional(Line::client) {
-            line.expect("gives up")?;
+        } else if let Some(client) = line.optional(parse_client_giving_up) {
             Ok(Instruction::GiveUp(client))
         } else {
             Err(line.expected(grammar::instruction()))
         }
     }
 
-    /// Parses what follows "crash".
-    fn parse_crash(line: &mut Line<'_>) -> Result<Instruction, ParseError> {
+    /// Parses what follows "crash" or "stop". `action` is what the verb means by itself.
+    fn parse_crash(line: &mut Line<'_>, action: ServerAction) -> Result<Instruction, ParseError> {
         let who = ServerSelector::parse_joined(line)?;
         let is_during_write = line.accept_any(&[
             "in the middle of a write",
@@ -120,7 +121,7 @@ impl Instruction {
         let action = if is_during_write {
             ServerAction::CrashWhileWriting
         } else {
-            ServerAction::Crash
+            action
         };
         Ok(Instruction::To(action, who))
     }
@@ -167,6 +168,11 @@ impl Instruction {
         }
         parse_drift_ppm(line).map(|ppm| Instruction::Drift(who, ppm))
     }
+}
+
+fn parse_client_giving_up(line: &mut Line<'_>) -> Result<ClientId, ParseError> {
+    let client = line.client()?;
+    line.expect("gives up").map(|()| client)
 }
 
 fn is_at_end_of_instruction(mut line: Line<'_>) -> bool {

@@ -26,10 +26,12 @@ macro_rules! server_actions {
     };
 }
 
-// The two crashes have no phrases here. Both begin with "crash", so the parser tells them apart by what follows the
-// server, as in "crash S1 during a write".
+// The crashes and the stop have no phrases here, because the parser tells them apart by what follows the server, as
+// in "crash S1 during a write".
 server_actions! { |world, server|
     Crash [] => vec![Command::Crash { server }];
+    /// A crash that is shown as planned.
+    Stop [] => vec![Command::Crash { server }];
     CrashWhileWriting [] => vec![Command::CrashWhileWriting { server }];
     Restart ["restart", "start", "recover"] => vec![Command::Restart { server }];
     /// Like `Restart`, but a running server crashes first.

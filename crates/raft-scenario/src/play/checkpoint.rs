@@ -38,7 +38,7 @@ impl ScriptRunner {
     pub(super) fn restore(&mut self, checkpoint: Checkpoint, epoch: Epoch) {
         self.tally.forget_since(epoch, checkpoint.latest);
         self.world = checkpoint.world;
-        self.recording.commands.truncate(checkpoint.command_count);
+        self.recording.truncate(checkpoint.command_count);
         self.events.truncate(checkpoint.event_count);
         self.messages_seen = checkpoint.messages_seen;
         self.fault_rules = checkpoint.fault_rules;

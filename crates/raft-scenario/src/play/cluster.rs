@@ -58,7 +58,11 @@ impl ScriptRunner {
 
             // Look for a refusal among the command's own events, before the fault rules add theirs.
             let first_event = self.events.len();
-            self.issue_unprocessed(command);
+            if instruction.is_planned_stop() {
+                self.issue_planned_stop(command);
+            } else {
+                self.issue_unprocessed(command);
+            }
             if first_refusal.is_none() {
                 first_refusal = refusal_failure(&self.events[first_event..], &self.world);
             }
@@ -110,6 +114,14 @@ impl ScriptRunner {
         let moment = self.world.moment();
         self.world.command(&command, &mut self.events);
         self.recording.commands.push((moment, command));
+    }
+
+    /// Like `issue_unprocessed`, for a crash that the script calls a stop.
+    fn issue_planned_stop(&mut self, crash: Command) {
+        let moment = self.world.moment();
+        self.world.planned_command(&crash, &mut self.events);
+        self.recording.planned_stops.push(self.recording.commands.len());
+        self.recording.commands.push((moment, crash));
     }
 
     /// Runs whatever is due first: a simulator step, the end of a timed fault or the end of a shortened election delay.

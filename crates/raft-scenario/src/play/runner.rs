@@ -91,7 +91,7 @@ impl FutureServer {
 
 /// The cluster that a script acts on, and everything that the script has produced so far.
 ///
-/// Every command reaches the world through `issue_unprocessed`, so `recording` reproduces `world`. While the script
+/// Every command reaches the world through `cluster.rs`, so `recording` reproduces `world`. While the script
 /// runs, new events must go through `process_events` before a condition is evaluated, or the tally misses them.
 #[derive(Debug)]
 pub(super) struct ScriptRunner {

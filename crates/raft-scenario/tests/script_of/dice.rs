@@ -107,7 +107,7 @@ impl Dice {
         let is_active = world.server(server)?.is_active();
 
         // Each number picks a kind of command. If its guard fails, the server restarts instead.
-        Some(match self.below(36) {
+        Some(match self.below(37) {
             0 => Command::Crash { server },
             1 if world.server(server)?.disk().pending() > 0 => Command::CrashWhileWriting { server },
             2 => Command::Pause { server },

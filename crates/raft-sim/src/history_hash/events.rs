@@ -12,8 +12,8 @@ use crate::EventKind;
 variants!(EventKind {
     1 = Commanded(command),
     3 = Started { term },
-    // The kept entries and the lost term and vote follow from earlier events.
-    4 = Crashed { reported_durable, had, on_disk; kept, lost_term, lost_vote },
+    // The kept entries and the lost term and vote follow from earlier events. A planned stop only looks different.
+    4 = Crashed { reported_durable, had, on_disk; kept, lost_term, lost_vote, is_planned },
     5 = TimerFired,
     6 = Sent { message, to },
     7 = Delivered { message, from },

@@ -30,6 +30,8 @@ pub enum MilestoneKind {
     BecameFollower(Term),
     /// The server crashes.
     Crashed,
+    /// The server stops as planned.
+    Stopped,
     /// The server starts, as a follower in the term on its disk.
     Started(Term),
     /// The leader commits the entries up to this one.
@@ -54,6 +56,7 @@ impl Milestone {
     pub(super) fn of(event: &Event) -> Option<Milestone> {
         let kind = match &event.kind {
             EventKind::Started { term } => MilestoneKind::Started(*term),
+            EventKind::Crashed { is_planned: true, .. } => MilestoneKind::Stopped,
             EventKind::Crashed { .. } => MilestoneKind::Crashed,
             EventKind::Violated(_) => MilestoneKind::Violated,
             EventKind::Because(reason) => match *reason {

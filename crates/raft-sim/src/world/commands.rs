@@ -18,17 +18,28 @@ use super::World;
 use crate::client::QueuedCall;
 use crate::command::Command;
 use crate::event_queue::Scheduled;
-use crate::server::InterruptedWrite;
+use crate::server::CrashKind;
 use crate::{Clock, Config, DiskConfig, EventId, EventKind, InFlight, Observer, Properties};
 
 impl World {
     /// Carries out a command immediately. This counts as a step.
     pub fn command(&mut self, command: &Command, observer: &mut dyn Observer) {
+        self.carry_out(command, CrashKind::Sudden, observer);
+    }
+
+    /// Like [`World::command`], but a [`Command::Crash`] is reported as a planned stop. The history and its hash are the
+    /// same.
+    pub fn planned_command(&mut self, command: &Command, observer: &mut dyn Observer) {
+        self.carry_out(command, CrashKind::Planned, observer);
+    }
+
+    /// `crash_kind` applies to a [`Command::Crash`].
+    fn carry_out(&mut self, command: &Command, crash_kind: CrashKind, observer: &mut dyn Observer) {
         self.begin_step(self.now);
         let cause = self.emit(None, command.server(), EventKind::Commanded(command.clone()), observer);
         match command {
-            Command::Crash { server } => self.crash(*server, InterruptedWrite::Lost, cause, observer),
-            Command::CrashWhileWriting { server } => self.crash(*server, InterruptedWrite::Torn, cause, observer),
+            Command::Crash { server } => self.crash(*server, crash_kind, cause, observer),
+            Command::CrashWhileWriting { server } => self.crash(*server, CrashKind::Torn, cause, observer),
             Command::Restart { server } => self.restart(*server, cause, observer),
             Command::Pause { server } => self.pause(*server, cause, observer),
             Command::Resume { server } => self.resume(*server, cause, observer),
@@ -115,13 +126,7 @@ impl World {
     }
 
     /// Crashes a server, unless it is down already.
-    pub(super) fn crash(
-        &mut self,
-        server: NodeId,
-        write: InterruptedWrite,
-        cause: EventId,
-        observer: &mut dyn Observer,
-    ) {
+    pub(super) fn crash(&mut self, server: NodeId, kind: CrashKind, cause: EventId, observer: &mut dyn Observer) {
         let Some(pos) = self.position(server) else { return };
         let Some(running) = &mut self.servers[pos].running else {
             return;
@@ -129,7 +134,7 @@ impl World {
 
         let backlog = running.backlog.take().unwrap_or_default();
         let committed = self.properties.as_ref().map(Properties::committed);
-        let crash = self.servers[pos].stop(self.now, write, committed);
+        let crash = self.servers[pos].stop(self.now, kind, committed);
         let kind = EventKind::Crashed {
             kept: crash.kept,
             reported_durable: crash.reported_durable,
@@ -137,6 +142,7 @@ impl World {
             on_disk: crash.on_disk,
             lost_term: crash.lost_term,
             lost_vote: crash.lost_vote,
+            is_planned: crash.is_planned,
         };
         let crashed = self.emit(Some(cause), Some(server), kind, observer);
 
@@ -152,7 +158,7 @@ impl World {
     /// Erases a server's disk. An initial server gets the initial members again, as it would from its configuration
     /// file.
     fn erase_disk(&mut self, server: NodeId, cause: EventId, observer: &mut dyn Observer) {
-        self.crash(server, InterruptedWrite::Lost, cause, observer);
+        self.crash(server, CrashKind::Sudden, cause, observer);
         if let Some(pos) = self.position(server) {
             let configuration = if server.0 <= self.config.servers {
                 self.config.initial_members()

@@ -9,7 +9,7 @@ use raft_core::{Input, NodeId};
 
 use super::World;
 use crate::event_queue::Scheduled;
-use crate::server::{HeldMessage, InterruptedWrite};
+use crate::server::{CrashKind, HeldMessage};
 use crate::{EventId, EventKind, Observer};
 
 impl World {
@@ -41,7 +41,7 @@ impl World {
         }
         if server.disk.take_failure() {
             let failed = self.emit(Some(issued_by), Some(id), EventKind::WriteFailed { seq }, observer);
-            self.crash(id, InterruptedWrite::Failed, failed, observer);
+            self.crash(id, CrashKind::FailedWrite, failed, observer);
             return self.restart_liveness();
         }
 

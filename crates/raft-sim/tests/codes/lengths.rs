@@ -96,6 +96,7 @@ fn random_session(random: &mut Random, pace: Pace) -> Code {
     now.step += 150;
     now.at.0 += pace.gap_us;
     let recording = Recording {
+        planned_stops: Vec::new(),
         config: Config::default(),
         seed: random.between(0, u64::MAX - 1),
         commands,
@@ -174,6 +175,7 @@ fn repetitive_recordings_are_deflated() {
         )
     };
     let recording = Recording {
+        planned_stops: Vec::new(),
         config: Config::default(),
         seed: 1,
         commands: (1..=1_000).map(command).collect(),

@@ -352,7 +352,7 @@ pub(super) fn code() -> BoxedStrategy<Code> {
             let chosen = commands.get(choice.index(commands.len() + 1)).or(commands.last());
             let chosen_moment = chosen.map_or(Moment::default(), |(moment, _)| *moment);
             Code {
-                recording: Recording { config, seed, commands },
+                recording: Recording::with_commands(config, seed, commands),
                 moment: gap.after(chosen_moment),
                 engine,
                 trace,

@@ -9,7 +9,7 @@ use playground_model::sequence::{Fate, Item, Message};
 
 use super::{DOT_RADIUS, DOTTED_OPACITY, LEFT, RIGHT};
 use crate::layout::{Point, Rect};
-use crate::palette::{BAD, GOOD, INK, STAGE, Shade};
+use crate::palette::{BAD, GOOD, INK, MUTED, STAGE, Shade};
 use crate::sequence::canvas::Canvas;
 use crate::sequence::walls::WALL_WIDTH;
 use crate::shape::{self, Dash, Pen, Shape};
@@ -76,7 +76,7 @@ impl Canvas<'_> {
         }
         match message.end {
             Some((_, Fate::Arrived)) => HEAD_LENGTH,
-            Some((_, Fate::ReceiverDown)) => CROSS_RADIUS + TIP_GAP,
+            Some((_, Fate::ReceiverDown | Fate::ReceiverStopped)) => CROSS_RADIUS + TIP_GAP,
             Some((_, Fate::Lost)) => LOST_SHORTFALL * self.pitch,
             None => IN_FLIGHT_SHORTFALL * self.pitch,
         }
@@ -93,6 +93,9 @@ impl Canvas<'_> {
             Some((_, Fate::Arrived)) => {
                 let head = shape::arrowhead(self.before_receiver(message, TIP_GAP, end.y), direction, HEAD_LENGTH);
                 shapes.push(Shape::filled(shape::polygon(head), color));
+            }
+            Some((_, Fate::ReceiverStopped)) => {
+                shapes.push(Shape::stroked(shape::cross(end, CROSS_RADIUS), Pen::new(MUTED, 2.0)));
             }
             Some(_) => shapes.push(Shape::stroked(shape::cross(end, CROSS_RADIUS), Pen::new(BAD, 2.0))),
             None => {

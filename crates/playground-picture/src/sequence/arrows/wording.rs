@@ -48,6 +48,7 @@ impl Canvas<'_> {
             receivers.push(match message.end {
                 Some((_, Fate::Lost)) if !says_lost => words::in_parentheses(name, words::lost()),
                 Some((_, Fate::ReceiverDown)) => words::in_parentheses(name, words::down()),
+                Some((_, Fate::ReceiverStopped)) => words::in_parentheses(name, words::stopped()),
                 None if !says_in_flight => words::in_parentheses(name, words::in_flight()),
                 _ => name,
             });

@@ -167,7 +167,8 @@ impl ActiveExample {
     }
 
     fn has_diverged(&self, timeline: &Timeline) -> bool {
-        self.recording != *timeline.recording()
+        // The user can crash a server at the very moment at which the script stops it.
+        self.recording != *timeline.recording() || self.recording.planned_stops != timeline.recording().planned_stops
     }
 
     /// The last simulation step that the timeline shares with the example. `None` if both have the same commands.

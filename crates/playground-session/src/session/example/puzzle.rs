@@ -180,7 +180,7 @@ impl PuzzleAttempt {
             _ => return None,
         };
         let mut recording = timeline.recording().clone();
-        recording.commands.retain(|(moment, _)| moment.step < end.step);
+        recording.truncate_at_step(end.step);
         // A code includes the history's hash at its final moment, which can be before the cursor.
         let mut replay = timeline.fork();
         replay.seek(end);

@@ -205,7 +205,7 @@ impl Change {
 
     fn state_before(&self, current: &Recording) -> State {
         let mut recording = current.clone();
-        recording.commands.truncate(self.first_index);
+        recording.truncate(self.first_index);
         // Another branch can have the same command at the same moment, but not the same future.
         if let Some(replaced) = &self.replaced
             && replaced.commands.starts_with(&recording.commands)

@@ -79,6 +79,16 @@ impl Workbench {
         self.playhead.finish_jump();
     }
 
+    /// Replays a history that has come from a code again if it shares planned stops with this script.
+    pub(crate) fn show_stops_of(&mut self, script: &Recording) {
+        let recording = self.timeline().recording().clone().with_stops_of(script);
+        if !recording.planned_stops.is_empty() {
+            let moment = self.timeline().moment();
+            self.replace_timeline(Timeline::replay(recording));
+            self.playhead.skip_to(moment);
+        }
+    }
+
     /// Pauses at a moment of a puzzle's recording. Neither a branch nor redo leads from there to the solution.
     /// `replaces_attempt` says whether the cluster on screen is the user's own attempt at the same puzzle.
     pub(crate) fn show_attempt(&mut self, recording: Recording, moment: Moment, replaces_attempt: bool) {

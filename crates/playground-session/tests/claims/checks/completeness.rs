@@ -61,12 +61,13 @@ fn every_text_about_a_server_is_checked_or_listed_as_unchecked() {
         "sends_snapshot",
     ];
     let about_past_roles = &["no_change", "voted_for_another", "long_ago"];
+    let about_scripted_stops = &["stopped", "last_stop", "stop_lost"];
     // The earlier texts belong to the server's menu.
     let inspector = names("server").skip_while(|&name| name != "persistent");
     assert_unchecked(
         inspector,
         &["server", ROW],
-        &[headings, checked_with_their_row, about_past_roles],
+        &[headings, checked_with_their_row, about_past_roles, about_scripted_stops],
     );
 }
 
@@ -81,6 +82,7 @@ fn every_text_about_an_entry_is_checked_or_listed_as_unchecked() {
         "removed",
         "replaced_before",
         "lost_in_crash",
+        "lost_in_stop",
         "now_in_snapshot",
         "not_there",
         "committed_by",

@@ -79,7 +79,14 @@ pub(super) const HEADLINE: Table = &[
 ];
 
 /// The headline texts that have no check. `news` only quotes a line from the list of events, which is checked there.
-pub(super) const UNCHECKED: &[&str] = &["news"];
+pub(super) const UNCHECKED: &[&str] = &[
+    "news",
+    // Only scripts lead to these. `authoring/stories.rs` tests them.
+    "gave_up",
+    "not_running",
+    "majority_without_stopped",
+    "none_running",
+];
 
 /// "No server leads yet, so each one waits for its timer."
 fn nobody_leads(oracle: &Oracle, _: &Claim) -> Conditions {

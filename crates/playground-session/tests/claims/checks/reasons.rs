@@ -33,4 +33,7 @@ pub(super) const UNCHECKED: &[&str] = &[
     "dissertation",
     // The simulator never delivers a message to the wrong server.
     "for_another_server",
+    // Only scripts lead to these.
+    "no_more_retries",
+    "server_stopped",
 ];

@@ -32,6 +32,8 @@ pub(super) const RARE: &[&str] = &[
     "at 0 ms: latency S1, S2 <-> S2, S3 40 ms\n+1 ms: loss S1, S2 <-> S2, S3 5 %\n+1 ms: loss S1 <-> S4 9 %\n\
      +1 ms: the clock of S2 runs 5 % slow\n+1 ms: the clock of S2 runs 0 % slow\n+1 ms: latency 12 ms\n+1 ms:",
     "at 0 ms: cut S1 -> S2, S3\n+1 ms: heal S1 -> S2\n+1 ms:",
+    "at 0 ms: stop S2\n+50 ms: restart S2\n+50 ms:",
+    "at 0 ms: isolate S1; write x=1 by c1 to S1\n+50 ms: c1 gives up\n+20 ms:",
     UNSAVED_SNAPSHOT,
     REFUSED_DURING_TRANSFER,
     RETRIED_ELSEWHERE,

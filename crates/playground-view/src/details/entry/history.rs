@@ -57,8 +57,11 @@ pub(super) fn why_missing(timeline: &Timeline, server: &Server, at: Index, term:
     if let Some(removal) = server_events().find_map(|event| describe_removal(timeline, event, id, at, term)) {
         return removal;
     }
-    if server_events().any(|event| is_crash_that_loses(event, at)) {
-        return logs::lost_in_crash(id.0);
+    if let Some(crash) = server_events().find(|event| is_crash_that_loses(event, at)) {
+        return match crash.kind {
+            EventKind::Crashed { is_planned: true, .. } => logs::lost_in_stop(id.0),
+            _ => logs::lost_in_crash(id.0),
+        };
     }
 
     // No event explains the loss, so go by what the server has at that index now.

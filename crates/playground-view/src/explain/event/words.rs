@@ -105,6 +105,7 @@ pub fn generic_text(event: &Event) -> Text {
         EventKind::Resumed => story::resumed(server),
         EventKind::Duplicated { .. } => events::duplicated(),
         EventKind::Started { term } => events::started(server, term.0),
+        EventKind::Crashed { is_planned: true, .. } => story::stopped(server),
         EventKind::Crashed { .. } => story::crashed(server),
         EventKind::TimerFired => events::timer_ran_out(server),
         EventKind::Sent { to, .. } => events::sent(server, to.0),

@@ -37,6 +37,7 @@ impl Happening {
         let is_one_link = who.len() == 1 && whom.len() == 1;
         match self.what.clone() {
             What::Crashes => words::crashes(who),
+            What::Stops => words::stops(who),
             What::CrashesWhileWriting => words::crashes_while_writing(who),
             What::FailsToWrite => words::fails_to_write(who),
             What::LosesDisk => words::loses_disk(who),

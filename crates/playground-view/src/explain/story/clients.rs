@@ -63,7 +63,7 @@ impl StepContext<'_> {
         );
         let role = self.role(to);
         // None of the reasons below applies if the server is down or does not offer this kind of read.
-        if role == Some(Role::Crashed) || (wants_lease && !has_leases) {
+        if role.is_some_and(Role::is_down) || (wants_lease && !has_leases) {
             return Some(line);
         }
 
@@ -113,6 +113,7 @@ impl StepContext<'_> {
         }
         let why = match self.role(to)? {
             Role::Crashed => reasons::server_down(to.0),
+            Role::Stopped => reasons::server_stopped(to.0),
             _ => reasons::client_will_retry(),
         };
         Some(line.because(why).see(Paper("8")))

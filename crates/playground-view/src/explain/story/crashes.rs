@@ -39,6 +39,8 @@ impl StepContext<'_> {
         let is_torn = |event: &Event| matches!(event.kind, EventKind::Commanded(Command::CrashWhileWriting { .. }));
         let what = if self.events.iter().any(is_torn) {
             story::crashed_while_writing(server.0)
+        } else if matches!(event.kind, EventKind::Crashed { is_planned: true, .. }) {
+            story::stopped(server.0)
         } else {
             story::crashed(server.0)
         };

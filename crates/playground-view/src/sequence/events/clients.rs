@@ -1,7 +1,7 @@
 //! Records the requests of the user's clients, and the answers to them. Automatic clients get no arrows.
 
 use playground_model::sequence::{Badge, Fate};
-use playground_model::{Actor, Layers, Role};
+use playground_model::{Actor, Layers};
 use playground_text::sequence as words;
 use raft_core::session::{ClientId, Serial};
 use raft_sim::{Event, EventKind, MessageId, Operation, Timeline, World};
@@ -67,10 +67,7 @@ impl Listener {
                 self.recorder.change_client(client.0, Badge::Fact(text, Layers::NONE));
             }
             EventKind::RequestLost { message, .. } => {
-                let fate = match event.server.and_then(|server| self.recorded_role(server.0)) {
-                    Some(Role::Crashed) => Fate::ReceiverDown,
-                    _ => Fate::Lost,
-                };
+                let fate = self.fate_at_down_server(event).unwrap_or(Fate::Lost);
                 self.recorder.end(message.0, fate);
             }
             _ => {}

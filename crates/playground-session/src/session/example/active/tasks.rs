@@ -54,7 +54,7 @@ impl ActiveExample {
     pub(crate) fn open_proof(&mut self, code: Rc<str>, bench: &mut Workbench) {
         self.begin_attempt(bench);
         if let Some((recording, end)) = self.attempt_mut().and_then(|attempt| attempt.load_proof(code)) {
-            bench.show_attempt(recording, end, false);
+            bench.show_attempt(recording.with_stops_of(&self.recording), end, false);
         }
     }
 
@@ -105,7 +105,11 @@ impl ActiveExample {
         attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
         let initial_recording = attempt.goals.judge.start().clone();
         let replaces_attempt = self.attempt().is_some() && attempt.is_about(bench.timeline().recording());
-        bench.show_attempt(initial_recording, attempt.goals.begin, replaces_attempt);
+        bench.show_attempt(
+            initial_recording.with_stops_of(&self.recording),
+            attempt.goals.begin,
+            replaces_attempt,
+        );
         self.set_reached(1);
         self.task = Some(Task::Puzzle(Box::new(attempt)));
         self.is_unguided = false;

@@ -2,13 +2,19 @@
 
 use playground_session::model::{AnswerView, label};
 use raft_core::{ReadMode, Reason, Refusal};
-use raft_sim::{EventKind, Operation, Packet, Property, RetryReason, kv};
+use raft_sim::{Command, EventKind, Operation, Packet, Property, RetryReason, kv};
 
 use super::{Claim, Oracle, Table, thing};
 
 pub(super) const CHECKS: Table = &[
     ("writes", |oracle, fact| {
         matches!(named_request(oracle, fact), Some(Operation::Write(_)))
+    }),
+    ("gives_up", |oracle, fact| {
+        let client = fact.named_client("who");
+        let outcome = oracle.before.operation(client).map(AnswerView::of_abandoned);
+        oracle.command() == Some(&Command::GiveUp { client })
+            && outcome.is_some_and(|outcome| outcome.text() == *fact.text("things"))
     }),
     ("reads", |oracle, fact| {
         matches!(named_request(oracle, fact), Some(Operation::Read { .. }))

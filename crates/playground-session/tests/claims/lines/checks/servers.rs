@@ -11,7 +11,12 @@ use super::replication::names_entries;
 use super::{Claim, Oracle, Table, is_time};
 
 pub(super) const FAULTS: Table = &[
-    ("crashes", crashes),
+    ("crashes", |oracle, fact| {
+        crashes(oracle, fact) && !is_planned(oracle, fact)
+    }),
+    ("stops", |oracle, fact| {
+        crashes(oracle, fact) && is_planned(oracle, fact)
+    }),
     ("crashes_while_writing", |oracle, fact| {
         crashes(oracle, fact) && oracle.before.disk(fact.who()).is_some_and(|disk| disk.pending() > 0)
     }),
@@ -114,6 +119,12 @@ pub(super) const SETTINGS: Table = &[("news", sets)];
 
 fn crashes(oracle: &Oracle, fact: &Claim) -> bool {
     oracle.begins(|cluster| cluster.is_down(fact.who()))
+}
+
+fn is_planned(oracle: &Oracle, fact: &Claim) -> bool {
+    oracle.has_event(fact.who(), |kind| {
+        matches!(kind, EventKind::Crashed { is_planned: true, .. })
+    })
 }
 
 fn restarts(oracle: &Oracle, fact: &Claim) -> bool {

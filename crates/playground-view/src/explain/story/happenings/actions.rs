@@ -22,6 +22,7 @@ impl StepContext<'_> {
             (EventKind::Started { term }, Some(Command::Restart { server })) => {
                 return Some(self.restart(*server, *term));
             }
+            (EventKind::Crashed { is_planned: true, .. }, _) => What::Stops,
             (EventKind::Crashed { .. }, Some(Command::Crash { .. })) => What::Crashes,
             (EventKind::Crashed { .. }, Some(Command::CrashWhileWriting { .. })) => What::CrashesWhileWriting,
             (&EventKind::GaveUp { client, serial }, _) => {
@@ -245,7 +246,7 @@ impl StepContext<'_> {
             } => {
                 let (what, thing) = match AnswerView::of(self.operation(client, serial)?, answer) {
                     answer if stale => (What::Answers(Answer::Stale), answer.text()),
-                    answer if is_down(self.world(), from) => (What::Answers(Answer::Late), answer.text()),
+                    answer if self.role(from) == Some(Role::Crashed) => (What::Answers(Answer::Late), answer.text()),
                     AnswerView::Written(write) => (What::ConfirmsWrites, request_name(&write)),
                     AnswerView::NotWritten(write) => (What::Answers(Answer::ConditionFailed), request_name(&write)),
                     answer => (What::Answers(Answer::Right), answer.text()),
