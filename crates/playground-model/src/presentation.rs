@@ -34,9 +34,10 @@ impl Presentation {
 }
 
 fn write_names<S: Serializer>(names: &ServerNames, serializer: S) -> Result<S::Ok, S::Error> {
-    names.given().serialize(serializer)
+    (names.given(), names.given_to_clients()).serialize(serializer)
 }
 
 fn read_names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<ServerNames, D::Error> {
-    Vec::<String>::deserialize(deserializer).map(|names| ServerNames::new(&names))
+    let (servers, clients) = <(Vec<String>, Vec<String>)>::deserialize(deserializer)?;
+    Ok(ServerNames::new(&servers).with_clients(&clients))
 }

@@ -1,4 +1,5 @@
-//! The markup in an author's text: backticks enclose code, and outside them, `S1` to `S9` refer to servers.
+//! The markup in an author's text: backticks enclose code, and outside them, `S1` to `S9` refer to servers and `C1` to a
+//! client.
 
 use playground_text::ServerNames;
 
@@ -49,13 +50,17 @@ pub fn names(text: &str, label: &str) -> bool {
         .any(|(at, _)| !text[..at].ends_with(continues) && !text[at + label.len()..].starts_with(continues))
 }
 
-/// Replaces each whole word from `S1` to `S9` with that server's name. `S10` and `OS1` stay as they are.
+/// Replaces each whole word from `S1` to `S9` with that server's name, and `C1` or `c1` with that client's if it has
+/// one. `S10` and `OS1` stay as they are.
 fn with_names(text: &str, names: ServerNames) -> String {
     let is_boundary = |letter: char| !letter.is_ascii_alphanumeric() && letter != '_';
     let pieces = text.split_inclusive(is_boundary).flat_map(|piece| {
         let (word, boundary) = piece.split_at(piece.trim_end_matches(is_boundary).len());
         match word.as_bytes() {
             [b'S', digit @ b'1'..=b'9'] => [names.of((digit - b'0').into()), boundary.into()],
+            [b'C' | b'c', ..] if let Some(name) = word[1..].parse().ok().and_then(|client| names.of_client(client)) => {
+                [name.into(), boundary.into()]
+            }
             _ => [word.into(), boundary.into()],
         }
     });

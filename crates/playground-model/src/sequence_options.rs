@@ -13,6 +13,8 @@
 use std::rc::Rc;
 
 use playground_text::{Text, problems};
+use raft_scenario::split_labels;
+pub use raft_scenario::unquoted;
 use serde::{Deserialize, Serialize};
 
 use super::lifeline_names::{client_or_operator, parse_lifeline};
@@ -94,25 +96,12 @@ const KINDS: [&str; 19] = [
     "command",
     "operator",
 ];
-const QUOTES: [char; 3] = ['"', '“', '”'];
 const LABEL_LETTERS_MAX: usize = 80;
 
 impl SequenceOptions {
     /// Parses a list such as `c1 = application, AppendEntries = MsgApp`.
     pub fn parse_labels(text: &str) -> Result<Vec<Label>, Text> {
-        // A comma in parentheses or quotes belongs to its label.
-        let mut depth = 0;
-        let mut is_quoted = false;
-        let ends_label = |letter: char| {
-            is_quoted ^= QUOTES.contains(&letter);
-            match letter {
-                '(' | '（' => depth += 1,
-                ')' | '）' => depth -= 1,
-                _ => {}
-            }
-            depth <= 0 && !is_quoted && ",，".contains(letter)
-        };
-        text.split_terminator(ends_label).map(parse_label).collect()
+        split_labels(text).map(parse_label).collect()
     }
 
     /// Parses a list such as `c1, S2, operator`. A server can also be given by its name in `names`.
@@ -127,13 +116,9 @@ impl SequenceOptions {
         Ok(lifelines)
     }
 
-    /// The author's name for a client or the operator. Servers are renamed with `names` instead.
-    pub fn lifeline_label(&self, actor: Actor) -> Option<&str> {
-        let (_, label) = self
-            .labels
-            .iter()
-            .rfind(|(renamed, _)| client_or_operator(renamed) == Some(actor))?;
-        Some(unquoted(label))
+    /// The author's name for the operator. The locale has the names of servers and clients.
+    pub fn operator_label(&self) -> Option<&str> {
+        self.label("operator").map(unquoted)
     }
 
     /// The author's label for a message, if any.
@@ -200,11 +185,6 @@ pub fn is_exact(label: &str) -> bool {
 /// Whether a field in this label shows if the reply is a success or a refusal.
 fn shows_outcome(label: &str) -> bool {
     fields_in(label).any(|name| ["success", "voteGranted", "content"].contains(&name))
-}
-
-pub fn unquoted(label: &str) -> &str {
-    let inside = label.strip_prefix(QUOTES).and_then(|rest| rest.strip_suffix(QUOTES));
-    inside.unwrap_or(label)
 }
 
 /// The field names in a label: `term` and `success` for `Reply({term}, {success})`.

@@ -143,7 +143,7 @@ impl Picture {
     fn name_with_outcome(&self, client: &ClientView, outcome: &str, width_max: f64, color: Shade) -> Glyph {
         let font = self.ring.metrics().note;
         let name = font.abridged(
-            &format!("C{}", client.id),
+            &self.locale.names.client_in_short(client.id),
             width_max - font.width(&format!(": {outcome}")),
         );
         Glyph::plain_text(format!("{name}: {outcome}"), font, color)
@@ -156,12 +156,13 @@ impl Picture {
         let wordings = status.wordings.iter().map(|text| self.localize(text));
         // Green says that a write has succeeded.
         let bare = (status.color == GOOD).then_some(status.label);
-        let mut lines = wordings.chain(bare).map(|wording| format!("C{} {wording}", client.id));
+        let name = self.locale.names.client_in_short(client.id);
+        let mut lines = wordings.chain(bare).map(|wording| format!("{name} {wording}"));
         let line = lines.find(|line| self.ring.metrics().note.width(line) <= width_max)?;
         Some((line, status.color))
     }
 
-    /// A box's first line. If nothing longer fits, it is just `C1`.
+    /// A box's first line. If nothing longer fits, it is just the name or `C1`.
     fn client_name(&self, client: &ClientView, missed_write: Option<&str>, width_max: f64, color: Shade) -> Glyph {
         // The second line is for the last answer, so a newer request is mentioned in the first.
         let status_shows_reply = client.shown_answer().is_some() || client.refused_by.is_some();
@@ -180,10 +181,11 @@ impl Picture {
             ],
             _ => vec![words::client(client.id)],
         };
-        let names = names
-            .iter()
-            .map(|name| self.localize(name))
-            .chain([format!("C{}", client.id)]);
+        let names = names.iter().map(|name| self.localize(name)).chain([self
+            .locale
+            .names
+            .client_in_short(client.id)
+            .into()]);
         let font = self.ring.metrics().note.with_weight(true);
         Glyph::plain_text(font.fitting(names, width_max), font, color)
     }

@@ -6,7 +6,7 @@
 
 use playground_model::example::Stop;
 use playground_model::{Actor, ClientView, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
-use playground_text::controls;
+use playground_text::{ServerNames, controls};
 
 use super::Picture;
 
@@ -18,6 +18,7 @@ pub(super) struct Subject<'a> {
     /// The latest line or the caption; empty if there is neither.
     words: String,
     names_no_ops: bool,
+    names: ServerNames,
 }
 
 impl Picture {
@@ -36,9 +37,14 @@ impl Picture {
         let line = scene.subtitle.as_ref().map(|subtitle| self.localize(&subtitle.text));
         let names_no_ops =
             |line: &String| !scene.has_past_subtitle() && line.contains(&self.localize(&controls::no_op()));
-        let caption = || scene.caption_on_screen().map(|stop| stop.text.to_string());
+        let caption = || {
+            scene
+                .caption_on_screen()
+                .map(|stop| prose::plain(&stop.text, self.locale.names))
+        };
         Subject {
             scene,
+            names: self.locale.names,
             names_no_ops: line.as_ref().is_some_and(names_no_ops),
             words: line.or_else(caption).unwrap_or_default(),
             focus: scene.latest_focus().filter(|focus| focus.context.is_some()),
@@ -74,7 +80,7 @@ impl Subject<'_> {
             .any(|word| self.words.to_lowercase().contains(word));
         let is_named = focus.names(Actor::Client(client.id))
             || self.pointed.has(Target::Client(client.id))
-            || prose::names(&self.words, &format!("C{}", client.id));
+            || prose::names(&self.words, &self.names.client_in_short(client.id));
         // "The client" is one that waits, if any does.
         let clients = &self.scene.activity.clients;
         let may_be_meant = client.call.is_some() || clients.iter().all(|other| other.call.is_none());

@@ -9,7 +9,7 @@ type List = Vec<Text>;
 crate::texts! {
     beats;
 
-    client(client) = "C{client}", "C{client}";
+    client(client) = "{client:or C#}", "{client:or C#}";
     /// An author's own words.
     verbatim(words: &str) = "{words}", "{words}";
     conflicting_entries = "conflicting entries", "冲突的条目";

@@ -26,18 +26,18 @@ crate::texts! {
     // What happened.
 
     command = "The cluster was changed manually", "有人对集群做了操作";
-    client_called(client) = "Client {client} made a request", "客户端 {client} 发起请求";
-    client_asked(client, to) = "Client {client} sent its request to {to:name}", "客户端 {client} 把请求发给 {to:name}";
-    request_arrived(server, client) = "{server:name} received client {client}’s request", "{server:name} 收到客户端 {client} 的请求";
-    request_lost(client) = "Client {client}’s request was lost", "客户端 {client} 的请求丢失";
-    answered(server, client) = "{server:name} answered client {client}", "{server:name} 响应客户端 {client}";
-    answer_lost(server, client) = "{server:name}’s reply to client {client} was lost", "{server:name} 给客户端 {client} 的响应丢失";
-    answer_arrived(client, from) = "Client {client} received {from:name}’s reply", "客户端 {client} 收到 {from:name} 的响应";
-    client_rejected(client, from) = "{from:name} told client {client} to try again", "{from:name} 让客户端 {client} 重试";
-    client_gave_up(client) = "Client {client} gave up on its request", "客户端 {client} 放弃了请求";
-    client_timed_out(client) = "Client {client} timed out waiting for a reply", "客户端 {client} 等待超时";
-    client_ended_pause(client) = "Client {client} ended its pause before retrying",
-        "客户端 {client} 稍等之后准备重试";
+    client_called(client) = "{client:or Client #} made a request", "{client:or 客户端 #} 发起请求";
+    client_asked(client, to) = "{client:or Client #} sent its request to {to:name}", "{client:or 客户端 #} 把请求发给 {to:name}";
+    request_arrived(server, client) = "{server:name} received {client:or client #}’s request", "{server:name} 收到{client:or 客户端 #} 的请求";
+    request_lost(client) = "{client:or Client #}’s request was lost", "{client:or 客户端 #} 的请求丢失";
+    answered(server, client) = "{server:name} answered {client:or client #}", "{server:name} 响应{client:or 客户端 #}";
+    answer_lost(server, client) = "{server:name}’s reply to {client:or client #} was lost", "{server:name} 给{client:or 客户端 #} 的响应丢失";
+    answer_arrived(client, from) = "{client:or Client #} received {from:name}’s reply", "{client:or 客户端 #} 收到 {from:name} 的响应";
+    client_rejected(client, from) = "{from:name} told {client:or client #} to try again", "{from:name} 让{client:or 客户端 #} 重试";
+    client_gave_up(client) = "{client:or Client #} gave up on its request", "{client:or 客户端 #} 放弃了请求";
+    client_timed_out(client) = "{client:or Client #} timed out waiting for a reply", "{client:or 客户端 #} 等待超时";
+    client_ended_pause(client) = "{client:or Client #} ended its pause before retrying",
+        "{client:or 客户端 #} 稍等之后准备重试";
     sent(server, to) = "{server:name} sent a message to {to:name}", "{server:name} 向 {to:name} 发送消息";
     arrived(server, from) = "{server:name} received a message from {from:name}", "{server:name} 收到 {from:name} 的消息";
     lost(from, to) = "A message from {from:name} to {to:name} was lost", "{from:name} 发给 {to:name} 的消息丢失";

@@ -27,10 +27,10 @@ crate::texts! {
         "Local reads may be stale, so the linearizability check ignores them. To expect a stale read, write \"{condition}\".",
         "本地读本来就可能读到旧值，所以不参与线性一致性检查。要断言读到了旧值，请写“{condition}”。";
 
-    waits_for(client, server) = "c{client} is still waiting; it last sent its request to {server:name}.",
-        "C{client} 仍在等待，它最近一次把请求发给了 {server:name}。";
-    waits_for_crashed(client, server) = "c{client} is still waiting; it last sent its request to {server:name}, which is down.",
-        "C{client} 仍在等待，它最近一次把请求发给了已宕机的 {server:name}。";
+    waits_for(client, server) = "{client:or c#} is still waiting; it last sent its request to {server:name}.",
+        "{client:or C#} 仍在等待，它最近一次把请求发给了 {server:name}。";
+    waits_for_crashed(client, server) = "{client:or c#} is still waiting; it last sent its request to {server:name}, which is down.",
+        "{client:or C#} 仍在等待，它最近一次把请求发给了已宕机的 {server:name}。";
     name_the_leader(target: &str) = "To send a request to the current leader, end it with \"{target}\".",
         "要把请求发给现任 Leader，请在指令末尾写上“{target}”。";
 }

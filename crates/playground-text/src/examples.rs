@@ -14,7 +14,7 @@ crate::texts! {
     example = "Example", "示例";
     look_at(what: Vec<Text>) = "Look at {what}.", "请看{what}。";
     /// A client's label beside the ring.
-    client(client) = "C{client}", "C{client}";
+    client(client) = "{client:or C#}", "{client:or C#}";
     entry(index) = "entry {index} in the logs", "日志中的条目 {index}";
     entries(indices: Vec<Text>) = "entries {indices} in the logs", "日志中的条目 {indices}";
     index(index) = "{index}", "{index}";
@@ -52,7 +52,7 @@ crate::texts! {
     guarantees = "Guarantees", "保证";
     violated(properties: Vec<Text>) = "violated: {properties}", "已违反：{properties}";
     /// The heading of the row with a client's answers.
-    told(client) = "C{client} was told", "C{client} 得到的响应";
+    told(client) = "{client:or C#} was told", "{client:or C#} 得到的响应";
     told_but_lost(answer: Text) = "{answer}, but the write was lost", "{answer}，却丢了";
     told_wrongly(answer: Text) = "{answer}, which is wrong", "{answer}，这是错的";
     no_answer_yet(label: &str) = "no reply to {label} yet", "{label} 还没有响应";

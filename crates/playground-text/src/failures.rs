@@ -21,8 +21,8 @@ crate::texts! {
     no_server(server, script: &str) = "there is no {server:name}: {script}", "没有 {server:name} 这个节点：“{script}”";
     no_zone(script: &str) = "there is no such zone: {script}", "没有这个机房：“{script}”";
     not_active(server, script: &str) = "{server:name} is down or paused: {script}", "{server:name} 已宕机或暂停：“{script}”";
-    not_waiting(client, script: &str) = "c{client} is not waiting for an answer, so it has nothing to give up: {script}",
-        "C{client} 没有在等待响应，无从放弃：“{script}”";
+    not_waiting(client, script: &str) = "{client:or c#} is not waiting for an answer, so it has nothing to give up: {script}",
+        "{client:or C#} 没有在等待响应，无从放弃：“{script}”";
     not_writing(server, script: &str) = "{server:name} is not writing; wait with \"when {server:name} is writing\": {script}",
         "{server:name} 没有在写磁盘；请先用“when {server:name} is writing”等待，再执行“{script}”";
     no_match(script: &str) = "no server matches at this time: {script}", "此时没有节点符合“{script}”";
@@ -58,7 +58,7 @@ crate::texts! {
         "{server:name} 已宕机，而这项状态只保存在内存中";
     log_is_compacted(server) = "{server:name} has replaced that part of its log with a snapshot",
         "{server:name} 的这段日志已压缩成快照";
-    client_is_missing(client) = "c{client} never sends a request", "c{client} 从未发出请求";
+    client_is_missing(client) = "{client:or c#} never sends a request", "{client:or c#} 从未发出请求";
     server_is_missing(server) = "there is no {server:name}", "没有 {server:name} 这个节点";
     leader_is_missing = "there is no leader", "此时没有 Leader";
     role_is_unclear = "it is unclear which server the role refers to (name the server, like \"S1\", or write \"somebody\")",

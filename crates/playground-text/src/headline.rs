@@ -46,7 +46,7 @@ crate::texts! {
     reading(key: &str) = "A read of {key} is waiting for its answer.", "对 {key} 的读请求正在等待响应。";
     has_read(key: &str) = "The last read of {key} was answered. Reads add nothing to the log.",
         "最近一次对 {key} 的读请求已得到响应，读取不写日志。";
-    gave_up(client, outcome: crate::Text) = "C{client} gave up: {outcome}.", "C{client} 已放弃：{outcome}。";
+    gave_up(client, outcome: crate::Text) = "{client:or C#} gave up: {outcome}.", "{client:or C#} 已放弃：{outcome}。";
     stale_read(key: &str) = "The local read of {key} was stale: its server was behind.", "本地读取 {key} 读到了旧值：该节点落后了。";
     overlapping_read(write: &str) = "The read overlapped {write}, so it was allowed to miss that write.",
         "这次读取与写入 {write} 并发，读不到它也是合法的。";

@@ -13,6 +13,7 @@
 //! | --- | --- |
 //! | `{key}` | the argument: a number, a word, a text, or a list of texts |
 //! | `{from:name}` | the server with this number: `S2`, or its name in the [`Locale`] |
+//! | `{client:or C#}` | the client's name in the [`Locale`], or else these words with its number for the `#`: `C2` |
 //! | `{entries\|entry\|entries}` | one of two words, depending on whether the number or the list's length is 1 |
 //! | `{us:s}` | microseconds as seconds, to the millisecond: `3.412` |
 //! | `{us:ms}` | microseconds as milliseconds: `2.5` |

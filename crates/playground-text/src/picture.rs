@@ -141,16 +141,16 @@ crate::texts! {
     retry = "retry", "请重试";
 
     // Clients.
-    client(client) = "client C{client}", "客户端 C{client}";
+    client(client) = "{client:or client C#}", "{client:or 客户端 C#}";
     waiting_for(request: &str) = "waiting for {request}", "等待 {request}";
     waiting_for_in_short(request: &str) = "awaits {request}", "等待 {request}";
-    client_waits_for(client, request: &str) = "C{client} awaits {request}", "C{client} 等待 {request}";
-    client_waits(client) = "C{client} waits", "C{client} 等待中";
+    client_waits_for(client, request: &str) = "{client:or C#} awaits {request}", "{client:or C#} 等待 {request}";
+    client_waits(client) = "{client:or C#} waits", "{client:or C#} 等待中";
     /// A client sends one request at a time, and the others wait in its queue.
-    client_queue(client, queued) = "C{client}: {queued} queued", "C{client}：{queued} 个排队中";
-    client_queue_in_short(client, queued) = "C{client} +{queued}", "C{client} +{queued}";
-    client_overlapped(client, write: &str) = "C{client} overlapped {write}", "C{client} 与 {write} 并发";
-    client_concurrent(client) = "C{client} overlapped", "C{client} 并发读";
+    client_queue(client, queued) = "{client:or C#}: {queued} queued", "{client:or C#}：{queued} 个排队中";
+    client_queue_in_short(client, queued) = "{client:or C#} +{queued}", "{client:or C#} +{queued}";
+    client_overlapped(client, write: &str) = "{client:or C#} overlapped {write}", "{client:or C#} 与 {write} 并发";
+    client_concurrent(client) = "{client:or C#} overlapped", "{client:or C#} 并发读";
     refused_by(server) = "refused by {server:name}", "被 {server:name} 拒绝";
     refused_by_name(server: &str) = "refused by {server}", "拒绝方：{server}";
     stale(answer: &str) = "{answer} (stale)", "{answer}，旧值";

@@ -95,11 +95,11 @@ crate::texts! {
     nobody = "Nobody", "谁也不会";
     won(server) = "{server:name} won a majority of the votes.", "{server:name} 得到了过半选票。";
     nobody_won = "No candidate won a majority before the next term began.", "直到下一个任期开始，也没有 Candidate 得到过半选票。";
-    is_answered(client, write: &str, us) = "C{client} writes {write}. Will it get a reply within {us:ms} ms?", "C{client} 写入 {write}。{us:ms} ms 之内能得到响应吗？";
+    is_answered(client, write: &str, us) = "{client:or C#} writes {write}. Will it get a reply within {us:ms} ms?", "{client:or C#} 写入 {write}。{us:ms} ms 之内能得到响应吗？";
     yes = "Yes", "能";
     no = "No", "不能";
     was_answered(server) = "{server:name} committed the entry and replied.", "{server:name} 提交了条目，并响应了客户端。";
-    still_waits(client) = "C{client} is still waiting: it has not reached a leader that can commit the write.", "C{client} 还在等：它没能找到一个提交得了这次写入的 Leader。";
+    still_waits(client) = "{client:or C#} is still waiting: it has not reached a leader that can commit the write.", "{client:or C#} 还在等：它没能找到一个提交得了这次写入的 Leader。";
     what_becomes_of(write: &str, server) = "What happens to the entry {write} on {server:name}?", "{server:name} 上的条目 {write} 会怎样？";
     stays = "It stays", "保留";
     is_deleted = "It is deleted", "被删掉";

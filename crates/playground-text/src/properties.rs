@@ -80,9 +80,9 @@ crate::texts! {
         "任期 {term} 的 Leader {server:name} 缺少已提交的条目 {index}";
     applied(server, index, term) = "{server:name} applied an entry from term {term} at index {index}",
         "{server:name} 在索引 {index} 应用了任期 {term} 的条目";
-    told(client, serial, index) = "client {client} was told that its request {serial} is stored in entry {index}",
-        "客户端 {client} 已得知请求 {serial} 写入成功，位于条目 {index}";
-    answered(client, serial) = "client {client} got a reply to its request {serial}", "客户端 {client} 的请求 {serial} 得到响应";
+    told(client, serial, index) = "{client:or client #} was told that its request {serial} is stored in entry {index}",
+        "{client:or 客户端 #} 已得知请求 {serial} 写入成功，位于条目 {index}";
+    answered(client, serial) = "{client:or client #} got a reply to its request {serial}", "{client:or 客户端 #} 的请求 {serial} 得到响应";
     no_write_explains = "no write explains this", "没有任何写入能解释这一点";
     works_since(us) = "everything has been working since {us:s} s", "自第 {us:s} 秒起一切正常";
     no_common_leader = "there is no leader that all servers follow", "还没有一个所有节点都跟随的 Leader";
@@ -91,14 +91,14 @@ crate::texts! {
 
     // Why an answer is not linearizable.
     told_otherwise(client, serial, before, told) =
-        "The reply to client {client}’s request {serial} contradicts the earlier reply to client {before}’s request {told}.",
-        "客户端 {client} 的请求 {serial} 得到的响应，与客户端 {before} 的请求 {told} 此前得到的响应矛盾。";
+        "The reply to {client:or client #}’s request {serial} contradicts the earlier reply to {before:or client #}’s request {told}.",
+        "{client:or 客户端 #} 的请求 {serial} 得到的响应，与{before:or 客户端 #} 的请求 {told} 此前得到的响应矛盾。";
     rival(client, serial, rival, other) =
-        "Client {client} was told that its request {serial} found the expected value and changed it, but client {rival}’s request {other} had already changed that value.",
-        "客户端 {client} 得知请求 {serial} 发现值与期望相符并已执行，而客户端 {rival} 的请求 {other} 正是基于同一个值执行的。";
+        "{client:or Client #} was told that its request {serial} found the expected value and changed it, but {rival:or client #}’s request {other} had already changed that value.",
+        "{client:or 客户端 #} 得知请求 {serial} 发现值与期望相符并已执行，而{rival:or 客户端 #} 的请求 {other} 正是基于同一个值执行的。";
     seen_by(client, serial, witness, saw) =
-        "Client {client} was told that its request {serial} was not executed, but the reply to client {witness}’s request {saw} shows that it was.",
-        "客户端 {client} 得知请求 {serial} 没有执行，而客户端 {witness} 的请求 {saw} 得到的响应表明它已执行。";
-    unexplained(client, serial) = "No write explains the reply to client {client}’s request {serial}.",
-        "没有任何写入能解释客户端 {client} 的请求 {serial} 得到的响应。";
+        "{client:or Client #} was told that its request {serial} was not executed, but the reply to {witness:or client #}’s request {saw} shows that it was.",
+        "{client:or 客户端 #} 得知请求 {serial} 没有执行，而{witness:or 客户端 #} 的请求 {saw} 得到的响应表明它已执行。";
+    unexplained(client, serial) = "No write explains the reply to {client:or client #}’s request {serial}.",
+        "没有任何写入能解释{client:or 客户端 #} 的请求 {serial} 得到的响应。";
 }

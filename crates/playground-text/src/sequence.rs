@@ -14,7 +14,7 @@ crate::texts! {
     client = "client", "客户端";
     the_operator = "operator", "管理员";
     operator_in_short = "ops", "运维";
-    numbered_client(client) = "client C{client}", "客户端 C{client}";
+    numbered_client(client) = "{client:or client C#}", "{client:or 客户端 C#}";
 
     with_space(one: Text, next: Text) = "{one} {next}", "{one} {next}";
     with_name(one: Text, next: Text) = "{one} {next}", "{one}、{next}";

@@ -75,9 +75,9 @@ crate::texts! {
     no_followers(who: Vec<Text>) = "{who} {who|has|have} no followers", "{who} 没有 Follower";
 
     // Clients. `answer` is in the words of a script.
-    no_answer(client) = "c{client} has no answer yet", "C{client} 还没有收到答复";
-    told(client, answer: &str) = "c{client} was last told {answer}", "C{client} 最近收到的答复是“{answer}”";
-    told_stale(client, answer: &str) = "c{client} was last told stale {answer}", "C{client} 最近收到的答复是过时的“{answer}”";
-    told_not_as_expected(client) = "c{client} was last told \"not as expected\"", "C{client} 最近收到的答复是“not as expected”";
+    no_answer(client) = "{client:or c#} has no answer yet", "{client:or C#} 还没有收到答复";
+    told(client, answer: &str) = "{client:or c#} was last told {answer}", "{client:or C#} 最近收到的答复是“{answer}”";
+    told_stale(client, answer: &str) = "{client:or c#} was last told stale {answer}", "{client:or C#} 最近收到的答复是过时的“{answer}”";
+    told_not_as_expected(client) = "{client:or c#} was last told \"not as expected\"", "{client:or C#} 最近收到的答复是“not as expected”";
     waiting(client: Text) = "{client} and is waiting", "{client}，正在等待";
 }

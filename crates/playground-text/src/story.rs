@@ -7,7 +7,7 @@ crate::texts! {
     story;
 
     server(server) = "{server:name}", "{server:name}";
-    client(client) = "Client {client}", "客户端 {client}";
+    client(client) = "{client:or Client #}", "{client:or 客户端 #}";
 
     // Elections.
 
@@ -88,7 +88,7 @@ crate::texts! {
     queued_read(server) = "{server:name} queued a read", "{server:name} 让读请求排队等待";
     confirms_leadership(server) = "{server:name} began to confirm its leadership before answering a read",
         "{server:name} 开始确认自己仍是 Leader，以便响应读请求";
-    answered(server, client, answer: Text) = "{server:name} answered client {client}: {answer}", "{server:name} 响应客户端 {client}：{answer}";
+    answered(server, client, answer: Text) = "{server:name} answered {client:or client #}: {answer}", "{server:name} 响应{client:or 客户端 #}：{answer}";
     written(label: &str) = "{label} is written", "{label} 已写入";
     unknown(label: &str) = "the outcome of {label} is unknown", "{label} 的结果未知";
     unread(key: &str) = "the value of {key} is unknown", "{key} 的值未知";
@@ -96,8 +96,8 @@ crate::texts! {
     value(key: &str, value: &str) = "{key} = {value}", "{key} = {value}";
     no_value(key: &str) = "{key} does not exist", "{key} 不存在";
     rejected_write(server, label: &str) = "{server:name} rejected the write {label}", "{server:name} 拒绝写入 {label}";
-    outcome_unknown(server, client) = "{server:name} answered client {client}: outcome unknown, try again",
-        "{server:name} 答复客户端 {client}：结果未知，请重试";
+    outcome_unknown(server, client) = "{server:name} answered {client:or client #}: outcome unknown, try again",
+        "{server:name} 答复{client:or 客户端 #}：结果未知，请重试";
     rejected_read(server) = "{server:name} rejected a read", "{server:name} 拒绝读请求";
     rejected_request(server) = "{server:name} rejected the request", "{server:name} 拒绝这个请求";
     /// An administrator's request.
@@ -117,17 +117,17 @@ crate::texts! {
     // Clients.
 
     workload_stopped = "Automatic requests were stopped", "自动请求已停止";
-    client_asked_to_write(client, to, label: &str) = "Client {client} asked {to:name} to write {label}", "客户端 {client} 请求 {to:name} 写入 {label}";
-    client_asked_to_read(client, to, key: &str) = "Client {client} asked {to:name} to read {key}", "客户端 {client} 请求 {to:name} 读取 {key}";
-    client_queued_write(client, label: &str) = "Client {client} queued the write {label}", "客户端 {client} 排队等待写入 {label}";
-    client_queued_read(client, key: &str) = "Client {client} queued a read of {key}", "客户端 {client} 排队等待读取 {key}";
-    client_redirected(client, to) = "Client {client} sent its request to {to:name} instead", "客户端 {client} 改向 {to:name} 发送请求";
-    client_gave_up(client, outcome: Text) = "Client {client} gave up: {outcome}", "客户端 {client} 放弃等待：{outcome}";
-    client_waits(client) = "Client {client} will try again soon", "客户端 {client} 稍后重试";
-    client_retried(client, to) = "Client {client} resent its request to {to:name}", "客户端 {client} 重发请求，发给 {to:name}";
-    client_received(client, from, answer: Text) = "Client {client} received {from:name}’s reply: {answer}",
-        "客户端 {client} 收到 {from:name} 的响应：{answer}";
-    client_read_outdated(client, answer: Text) = "Client {client} read an outdated value: {answer}", "客户端 {client} 读到旧值：{answer}";
+    client_asked_to_write(client, to, label: &str) = "{client:or Client #} asked {to:name} to write {label}", "{client:or 客户端 #} 请求 {to:name} 写入 {label}";
+    client_asked_to_read(client, to, key: &str) = "{client:or Client #} asked {to:name} to read {key}", "{client:or 客户端 #} 请求 {to:name} 读取 {key}";
+    client_queued_write(client, label: &str) = "{client:or Client #} queued the write {label}", "{client:or 客户端 #} 排队等待写入 {label}";
+    client_queued_read(client, key: &str) = "{client:or Client #} queued a read of {key}", "{client:or 客户端 #} 排队等待读取 {key}";
+    client_redirected(client, to) = "{client:or Client #} sent its request to {to:name} instead", "{client:or 客户端 #} 改向 {to:name} 发送请求";
+    client_gave_up(client, outcome: Text) = "{client:or Client #} gave up: {outcome}", "{client:or 客户端 #} 放弃等待：{outcome}";
+    client_waits(client) = "{client:or Client #} will try again soon", "{client:or 客户端 #} 稍后重试";
+    client_retried(client, to) = "{client:or Client #} resent its request to {to:name}", "{client:or 客户端 #} 重发请求，发给 {to:name}";
+    client_received(client, from, answer: Text) = "{client:or Client #} received {from:name}’s reply: {answer}",
+        "{client:or 客户端 #} 收到 {from:name} 的响应：{answer}";
+    client_read_outdated(client, answer: Text) = "{client:or Client #} read an outdated value: {answer}", "{client:or 客户端 #} 读到旧值：{answer}";
 
     // What was lost.
 
@@ -142,10 +142,10 @@ crate::texts! {
     log_entries = "entries", "日志条目";
     snapshot_piece = "a snapshot chunk", "快照分块";
     timeout_now = "a request to start an election", "竞选指令";
-    lost_answer(server, client) = "{server:name} answered client {client}, but the reply was lost", "{server:name} 给客户端 {client} 的响应丢失";
-    late_answer(server, client) = "{server:name} answered client {client}, which had already given up",
-        "{server:name} 响应了客户端 {client}，但对方已经放弃";
-    lost_request(client, to) = "Client {client} sent {to:name} a request, but the request was lost", "客户端 {client} 发给 {to:name} 的请求丢失";
+    lost_answer(server, client) = "{server:name} answered {client:or client #}, but the reply was lost", "{server:name} 给{client:or 客户端 #} 的响应丢失";
+    late_answer(server, client) = "{server:name} answered {client:or client #}, which had already given up",
+        "{server:name} 响应了{client:or 客户端 #}，但对方已经放弃";
+    lost_request(client, to) = "{client:or Client #} sent {to:name} a request, but the request was lost", "{client:or 客户端 #} 发给 {to:name} 的请求丢失";
 
     // What was done to servers.
 
@@ -217,7 +217,7 @@ mod tests {
             let names = match template.args {
                 [_] if ["server", "client"].contains(&template.name) => continue,
                 ["server", ..] => ["{server:name} ", "{server:name} "],
-                ["client", ..] => ["Client {client} ", "客户端 {client} "],
+                ["client", ..] => ["{client:or Client #} ", "{client:or 客户端 #} "],
                 _ => continue,
             };
             for (text, name) in template.texts.iter().zip(names) {

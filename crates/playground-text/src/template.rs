@@ -99,6 +99,10 @@ fn write(arg: &Arg, form: &str, locale: Locale, out: &mut String) {
     let lang = locale.lang;
     match arg {
         Arg::Number(server) if form == ":name" => append(&locale.names.of(*server), lang, out),
+        Arg::Number(client) if let Some(unnamed) = form.strip_prefix(":or ") => match locale.names.of_client(*client) {
+            Some(name) => append(name, lang, out),
+            None => append(&unnamed.replace('#', &client.to_string()), lang, out),
+        },
         Arg::Number(number) => append(&formatted(*number, form), lang, out),
         Arg::Word(word) => append(word, lang, out),
         Arg::Text(text) => text.write(locale, out),

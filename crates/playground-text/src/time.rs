@@ -26,7 +26,7 @@ crate::texts! {
 
     // What was done in a branch, in a few words.
 
-    client_request(client, label: &str) = "C{client} requested {label}", "C{client} 请求 {label}";
+    client_request(client, label: &str) = "{client:or C#} requested {label}", "{client:or C#} 请求 {label}";
     partitioned = "network partition", "网络分区";
     all_links_healed = "all links healed", "恢复全部链路";
     message_dropped = "a message dropped", "丢弃一条消息";
@@ -53,7 +53,7 @@ crate::texts! {
     last_entry = "last entry", "末尾条目";
     nothing = "—", "—";
     logs_differ_from(index) = "the logs diverge at entry {index}", "日志从条目 {index} 起不同";
-    client_waits_for(client) = "client {client} is waiting for", "客户端 {client} 正在等待";
+    client_waits_for(client) = "{client:or client #} is waiting for", "{client:or 客户端 #} 正在等待";
 
     // The marks on the slider.
 

@@ -4,11 +4,11 @@ crate::texts! {
     write;
 
     heading = "One write, step by step", "跟踪一次写入";
-    from_client(client) = "from client {client}", "来自客户端 {client}";
+    from_client(client) = "from {client:or client #}", "来自{client:or 客户端 #}";
     next_stage = "Next stage", "下一步";
     write_and_follow = "Write and follow", "写入并跟踪";
     follow_latest = "Follow the latest write", "跟踪最近一次写入";
-    written_by(client) = "Written by client {client}.", "由客户端 {client} 写入。";
+    written_by(client) = "Written by {client:or client #}.", "由{client:or 客户端 #} 写入。";
     follow = "Follow this write", "跟踪这次写入";
 
     // The stages.

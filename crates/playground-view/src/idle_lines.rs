@@ -44,7 +44,11 @@ fn idle_lines(scenario: &Scenario) -> Option<Vec<(usize, &'static str)>> {
             omissions.is_empty() || pictures.iter().any(|&picture| omissions.affect(picture)),
         ),
         ("lifelines", &header.lifelines, has_sequence),
-        ("labels", &header.labels, has_sequence),
+        (
+            "labels",
+            &header.labels,
+            has_sequence || header.names.clients().next().is_some(),
+        ),
     ];
     let mut idle: Vec<(usize, &str)> = lines
         .into_iter()

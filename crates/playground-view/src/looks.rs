@@ -3,7 +3,7 @@
 //! - `show`: which parts of the page appear.
 //! - `layers`: which details are drawn, such as heartbeats or timers.
 //! - `hide`: what the log table or the sequence diagram leaves out (its `Omissions`).
-//! - `lifelines` and `labels`: the sequence diagram's columns and labels.
+//! - `lifelines` and `labels`: the sequence diagram's columns and labels. Clients' labels are among the names.
 //!
 //! The scenario parser leaves their values as text, because only the page knows those words. In the header, the lines
 //! apply to the whole example. Below a caption, they apply to its stop, and are that caption's *look*.

@@ -21,7 +21,17 @@ const LOOK_HEADINGS: &[&str] = &["show", "layers", "hide", "lifelines", "labels"
 pub fn without_solution(text: &str) -> Option<String> {
     let scenario = Scenario::parse_without_suggestions(text, ServerNames::default()).ok()?;
     scenario.puzzle.as_ref()?;
-    cut(text, &scenario, ServerNames::default(), PUBLIC_HEADINGS)
+    let public = cut(text, &scenario, ServerNames::default(), PUBLIC_HEADINGS)?;
+    if Scenario::parse_without_suggestions(&public, ServerNames::default()).is_ok() {
+        return Some(public);
+    }
+    // The remaining lines call a client by its label.
+    cut(
+        text,
+        &scenario,
+        ServerNames::default(),
+        &[PUBLIC_HEADINGS, &["labels"]].concat(),
+    )
 }
 
 /// The text of a puzzle as someone who solves it on the page sees it. Unlike [`without_solution`], this keeps the hint,

@@ -168,7 +168,7 @@ pub use judge::{Judge, Verdict};
 pub use message_filter::{Endpoint, MessageFate, MessageFilter, MessageKind};
 pub use phrase::{Phrase, PhraseError};
 pub use play::{Play, PlayProgress, Playing};
-pub use presentation::{ImageKind, ImageSetting, PageSetting, Presentation, parse_names};
+pub use presentation::{ImageKind, ImageSetting, PageSetting, Presentation, parse_names, split_labels, unquoted};
 pub use puzzle::Puzzle;
 pub use script_of::{ScriptWriter, is_quotable, script_of};
 #[cfg(not(target_family = "wasm"))]

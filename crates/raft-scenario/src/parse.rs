@@ -109,13 +109,15 @@ pub(crate) struct Parser {
 impl Parser {
     pub(crate) fn new(text: &str) -> Parser {
         let margin = margin(text);
-        let mut headings = lines(text).filter(|line| indentation(line) <= margin);
+        let headings = lines(text).filter(|line| indentation(line) <= margin);
         Parser {
             head: Head::default(),
             script: Vec::new(),
             continuation: Continuation::Nothing,
             margin,
-            names: headings.find_map(declared_names).unwrap_or_default(),
+            names: headings
+                .filter_map(declared_names)
+                .fold(ServerNames::default(), ServerNames::or),
             keys: Rc::new(used_keys(text)),
             warnings: Vec::new(),
         }

@@ -7,8 +7,8 @@
 //! image: step 2
 //! ```
 //!
-//! A *heading* is the keyword before the colon. This crate interprets `names` and `image`, and passes the other values
-//! on to the page as text.
+//! A *heading* is the keyword before the colon. This crate interprets `names`, `image` and the clients' `labels`, and
+//! passes the other values on to the page as text.
 
 mod labels;
 mod names;
@@ -21,6 +21,7 @@ use crate::line::{Line, SourceLine};
 use crate::spelling::in_ascii;
 use names::with_declared_spelling;
 
+pub use labels::{split_labels, unquoted};
 pub(crate) use names::is_reserved_name;
 pub use names::parse_names;
 pub(crate) use width::check_width;
@@ -37,7 +38,7 @@ pub struct Presentation {
     pub hide: Option<PageSetting>,
     /// The sequence diagram's columns.
     pub lifelines: Option<PageSetting>,
-    /// The sequence diagram's labels.
+    /// The sequence diagram's labels. Those of clients are also among the `names`.
     pub labels: Option<PageSetting>,
 }
 
@@ -119,13 +120,15 @@ impl Presentation {
         };
         line.expect_colon(&start)?;
         if heading == "labels" {
-            labels::check_separators(line.quiet_copy().rest_before_comment())
-                .map_err(|why| line.error(ParseErrorKind::Invalid(why)))?;
+            let written = line.quiet_copy().rest_before_comment();
+            labels::check_separators(written).map_err(|why| line.error(ParseErrorKind::Invalid(why)))?;
+            self.names = self.names.with_clients(&labels::client_names(written));
         }
         let is_repeated = match heading {
             "image" => self.image.replace(ImageSetting::parse(line)?).is_some(),
             "names" => {
-                let previous = std::mem::replace(&mut self.names, expect_names(line)?);
+                let names = expect_names(line)?.with_clients(self.names.given_to_clients());
+                let previous = std::mem::replace(&mut self.names, names);
                 !previous.given().is_empty()
             }
             _ => self.replace_page_setting(heading, line).is_some(),
@@ -166,9 +169,9 @@ fn expect_names(line: &mut Line<'_>) -> Result<ServerNames, ParseError> {
     parse_names(written).map_err(|why| start.error(ParseErrorKind::Invalid(why)))
 }
 
-/// The names that a line declares, if it does so correctly.
+/// The servers' or the clients' names that a line declares, if it does so correctly.
 pub(crate) fn declared_names(written: &str) -> Option<ServerNames> {
     let mut presentation = Presentation::default();
     presentation.parse_line(&mut SourceLine::new(1, written).line()).ok()?;
-    Some(presentation.names).filter(|names| !names.given().is_empty())
+    Some(presentation.names).filter(|&names| names != ServerNames::default())
 }

@@ -55,18 +55,19 @@ pub struct Choice {
 }
 
 impl Task {
-    /// Parses lines that begin with `goal:` or `may:`, after an optional line of `names:`.
+    /// Parses lines that begin with `goal:` or `may:`, after optional lines of `names:` and `labels:`.
     ///
     /// # Errors
     ///
     /// The first error, with its position.
     pub fn parse(text: &str) -> Result<Task, ParseError> {
         let mut task = Task::default();
-        let names = text.lines().next().and_then(declared_names);
-        let header_lines = usize::from(names.is_some());
+        let declared: Vec<ServerNames> = text.lines().map_while(declared_names).collect();
+        let header_lines = declared.len();
+        let names = declared.into_iter().fold(ServerNames::default(), ServerNames::or);
         for (position, written) in text.lines().enumerate().skip(header_lines) {
             let line_number = position + 1;
-            let source = SourceLine::new(line_number, written).with_names(names.unwrap_or_default());
+            let source = SourceLine::new(line_number, written).with_names(names);
             let mut line = source.line();
             let is_task_line = task.parse_line(&mut line)?;
             if !is_task_line {
@@ -96,11 +97,17 @@ impl Task {
         Ok(true)
     }
 
-    /// Appends a line to `source`. If the servers have names, `source` begins by declaring them, so that it can be
-    /// parsed without the rest of the scenario.
+    /// Appends a line to `source`. If servers or clients have names, `source` begins by declaring them, so that it
+    /// can be parsed without the rest of the scenario.
     fn add_to_source(&mut self, line: &str, names: ServerNames) {
-        if self.source.is_empty() && !names.given().is_empty() {
-            self.source = format!("names: {}\n", names.given().join(", "));
+        if self.source.is_empty() {
+            if !names.given().is_empty() {
+                self.source += &format!("names: {}\n", names.given().join(", "));
+            }
+            let labels = names.clients().map(|(client, name)| format!("c{client} = \"{name}\""));
+            if let Some(labels) = labels.reduce(|labels, label| format!("{labels}, {label}")) {
+                self.source += &format!("labels: {labels}\n");
+            }
         }
         self.source.extend([line, "\n"]);
     }

@@ -31,7 +31,12 @@ impl Subject<'_> {
 
     /// A lifeline's name. A client gets a number only if it could be confused with another.
     pub(super) fn name_of(&self, actor: Actor, lifelines: &[Actor]) -> String {
-        if let Some(label) = self.example.and_then(|example| example.sequence.lifeline_label(actor)) {
+        let given = match actor {
+            Actor::Client(client) => self.locale.names.of_client(client),
+            Actor::Operator => self.example.and_then(|example| example.sequence.operator_label()),
+            Actor::Server(_) | Actor::Cluster => None,
+        };
+        if let Some(label) = given {
             return label.to_owned();
         }
         let name = match actor {
@@ -55,7 +60,9 @@ impl Subject<'_> {
     pub(super) fn short_name_of(&self, actor: Actor, lifelines: &[Actor]) -> String {
         let name = self.name_of(actor, lifelines);
         match actor {
-            Actor::Client(client) if name == self.localize(&words::numbered_client(client)) => format!("C{client}"),
+            Actor::Client(client) if name == self.localize(&words::numbered_client(client)) => {
+                self.locale.names.client_in_short(client).into()
+            }
             Actor::Operator if name == self.localize(&words::the_operator()) => {
                 self.localize(&words::operator_in_short())
             }

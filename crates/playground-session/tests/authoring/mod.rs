@@ -4,6 +4,7 @@
 mod grading;
 mod homework;
 mod scripts;
+mod stories;
 
 use std::rc::Rc;
 

@@ -1,7 +1,8 @@
 //! Reads servers, clients, terms and indexes.
 //!
 //! A server always has a numbered name like "S2". It can also have a *given name* from the header's `names:` line. A
-//! given name that already means something in a script, like "Leader", is only displayed.
+//! given name that already means something in a script, like "Leader", is only displayed. The same goes for a client,
+//! whose given name is its label.
 
 use playground_text::{ServerNames, grammar, mistakes};
 use raft_core::session::ClientId;
@@ -9,7 +10,9 @@ use raft_core::{Index, NodeId, Term};
 
 use super::{Line, Offer};
 use crate::error::{ParseError, ParseErrorKind};
+use crate::message_filter::MessageKind;
 use crate::presentation::is_reserved_name;
+use crate::server_selector::ServerSelector;
 use crate::spelling::{is_keyword, len_of_name};
 use raft_sim::Config;
 
@@ -62,26 +65,52 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// The server with the longest qualifying name at the cursor, and the name's length in bytes. Only whole words
-    /// match: "db" matches neither "db2" nor "db-east".
+    /// The server with the longest qualifying name at the cursor, and the name's length in bytes.
     fn next_name(&self, qualifies: fn(&str) -> bool) -> Option<(NodeId, usize)> {
+        let servers = (1..).map(NodeId).zip(self.names().given());
+        let matches = servers.filter_map(|(server, name)| Some((server, self.len_of_whole(name)?)));
+        matches
+            .filter(|&(_, len)| qualifies(&self.rest()[..len]))
+            .max_by_key(|&(_, len)| len)
+    }
+
+    /// The length in bytes of this name, if it comes next. Only whole words match: "db" matches neither "db2" nor
+    /// "db-east".
+    fn len_of_whole(&self, name: &str) -> Option<usize> {
         let is_in_word = |letter: char| letter.is_alphanumeric() || letter == '_';
-        let matches = (1..)
-            .map(NodeId)
-            .zip(self.names().given())
-            .filter_map(|(server, name)| {
-                let len = len_of_name(self.rest(), name)?;
-                let after = &self.rest()[len..];
-                let is_whole = !after.strip_prefix('-').unwrap_or(after).starts_with(is_in_word);
-                (is_whole && qualifies(&self.rest()[..len])).then_some((server, len))
-            });
-        matches.max_by_key(|&(_, len)| len)
+        let len = len_of_name(self.rest(), name)?;
+        let after = &self.rest()[len..];
+        (!after.strip_prefix('-').unwrap_or(after).starts_with(is_in_word)).then_some(len)
     }
 
     pub(crate) fn client(&mut self) -> Result<ClientId, ParseError> {
-        self.numbered_name(CLIENT_LETTER, &["client"], Config::CLIENTS_MAX)
-            .map(ClientId)
-            .ok_or_else(|| self.expected(grammar::client()))
+        if let Some(number) = self.numbered_name(CLIENT_LETTER, &["client"], Config::CLIENTS_MAX) {
+            return Ok(ClientId(number));
+        }
+        let (client, len) = self
+            .given_client_name()
+            .ok_or_else(|| self.expected(grammar::client()))?;
+        self.skip(len);
+        Ok(client)
+    }
+
+    /// The client whose given name comes next, and the name's length in bytes. `None` if two clients share the name, or
+    /// if the same words can begin something else that could be in a client's place.
+    pub(crate) fn given_client_name(&self) -> Option<(ClientId, usize)> {
+        let with_len = |(client, name)| Some((ClientId(client), self.len_of_whole(name)?));
+        let matches = || self.names().clients().filter_map(with_len);
+        let (client, len) = matches().max_by_key(|&(_, len)| len)?;
+        let is_unique = matches().filter(|&(_, other)| other == len).count() == 1;
+
+        let mut other = self.quiet_copy();
+        let means_something_else = is_reserved_name(&self.rest()[..len])
+            || other.optional(ServerSelector::parse).is_some()
+            || other.accept_any(&["operator", "the operator", "retries", "no-ops"])
+            || {
+                other.accept_any(&["a", "an", "the", "no"]);
+                other.optional(MessageKind::parse).is_some()
+            };
+        (is_unique && !means_something_else).then_some((client, len))
     }
 
     /// Whether a server's name follows, even if there is no such server.
@@ -90,7 +119,7 @@ impl<'a> Line<'a> {
     }
 
     pub(crate) fn is_at_client(&self) -> bool {
-        self.is_at_name(CLIENT_LETTER)
+        self.is_at_name(CLIENT_LETTER) || self.given_client_name().is_some()
     }
 
     fn is_at_name(&self, letter: char) -> bool {
@@ -114,6 +143,10 @@ impl<'a> Line<'a> {
                 .iter()
                 .filter(|name| !is_reserved_name(name))
                 .for_each(|name| self.record_tried(name, Offer::Preferred));
+        }
+        if letter == CLIENT_LETTER {
+            let given = self.names().clients().filter(|(_, name)| !is_reserved_name(name));
+            given.for_each(|(_, name)| self.record_tried(name, Offer::Preferred));
         }
         if self.peek().is_empty() {
             names.iter().for_each(|name| self.record_tried(name, Offer::Preferred));

@@ -107,13 +107,23 @@ fn is_role(mut name: Line<'_>) -> bool {
     }
 }
 
-/// Spells the names in a list as they were declared: "ALICE" becomes "Alice" after "names: Alice".
+fn client_named(name: &str, names: ServerNames) -> Option<u64> {
+    let source = SourceLine::new(1, name).with_names(names);
+    let (client, len) = source.line().given_client_name()?;
+    (len == in_ascii(name).len()).then_some(client.0)
+}
+
+/// Spells the names in a list as they were declared: "ALICE" becomes "Alice" after "names: Alice". A client's name
+/// becomes its number, as in "c1".
 pub(super) fn with_declared_spelling(list: &str, names: ServerNames) -> String {
     let mut respelled = String::new();
     for item in list.split_inclusive(COMMAS) {
         let written = item.trim_end_matches(COMMAS).trim();
         match names.given().iter().find(|name| is_same_name(written, name)) {
             Some(declared) => respelled.push_str(&item.replace(written, declared)),
+            None if let Some(client) = client_named(written, names) => {
+                respelled.push_str(&item.replace(written, &format!("c{client}")));
+            }
             None => respelled.push_str(item),
         }
     }

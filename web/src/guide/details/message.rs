@@ -126,7 +126,7 @@ fn button(class: &'static str, label: &Text, action: Action, ui: &Ui) -> Html {
 fn name(who: Actor, locale: Locale) -> String {
     match who {
         Actor::Server(server) => locale.names.of(server).into(),
-        Actor::Client(client) => format!("C{client}"),
+        Actor::Client(client) => locale.names.client_in_short(client).into(),
         Actor::Operator | Actor::Cluster => String::new(),
     }
 }

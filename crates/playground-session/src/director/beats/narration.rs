@@ -203,6 +203,8 @@ fn named_targets(text: &str, own: &[Happening], locale: Locale) -> Vec<Target> {
     let mut servers: Vec<u64> = (1..=Config::SERVERS_MAX).filter(is_named).collect();
     servers.sort_by_key(|&server| text.find(&*locale.names.of(server)));
     let clients = words.iter().filter_map(|word| word.strip_prefix('C')?.parse().ok());
+    let named_clients = locale.names.clients().filter(|(_, name)| prose::names(&text, name));
+    let clients = clients.chain(named_clients.map(|(client, _)| client));
     let entries = words.windows(2).filter(|pair| pair[0].eq_ignore_ascii_case("entry"));
     let indexes = entries.filter_map(|pair| pair[1].parse().ok());
     servers
