@@ -1,4 +1,4 @@
-// The README's two lines: the opening, what cancels its write, and the invitation.
+// The README's snippet: the opening, what cancels its write, and the invitation.
 
 import { t } from "../support/texts.mjs";
 import { openHost } from "./hosts.mjs";

@@ -1,5 +1,5 @@
-//! The markup in an author's text: backticks enclose code, and outside them, `S1` to `S9` refer to servers and `C1` to a
-//! client.
+//! The markup in an author's text: backticks enclose code, and outside them, `S1` to `S9` refer to servers and `C1` to
+//! a client.
 
 use playground_text::ServerNames;
 

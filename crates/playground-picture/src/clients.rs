@@ -38,6 +38,8 @@ struct Status {
     /// If none of those fits: the request's label, and the phrase that tells its outcome.
     label: String,
     phrase: fn(&str) -> Text,
+    /// A clearer phrase that is worth giving up the key for.
+    longer_phrase: Option<fn(&str) -> Text>,
     color: Shade,
 }
 
@@ -124,16 +126,27 @@ impl Picture {
     /// A status line, and the words for the outcome if the line has no room for them.
     fn fit_status(&self, scene: &Scene, status: &Status, width_max: f64) -> (Option<String>, String) {
         let fits = |text: &str| self.ring.metrics().note.width(text) <= width_max;
-        let phrase = |label: &str| self.localize(&(status.phrase)(label));
         let mut wordings = status.wordings.iter().map(|text| self.localize(text));
         if let Some(line) = wordings.find(|line| fits(line)) {
             return (None, line);
         }
         let labels = self.tray_labels(scene).labels;
-        match labels.fit_with_whole_value(&status.label, |label| fits(&phrase(label))) {
-            Some(label) => (None, phrase(&label)),
+        let line_with = |phrase: fn(&str) -> Text| {
+            let line = |label: &str| self.localize(&phrase(label));
+            let label = labels.fit_with_whole_value(&status.label, |label| fits(&line(label)))?;
+            Some(line(&label))
+        };
+        match status
+            .longer_phrase
+            .and_then(line_with)
+            .or_else(|| line_with(status.phrase))
+        {
+            Some(line) => (None, line),
             None => {
-                let outcome = phrase("").trim_matches([' ', ':', '：', '，']).to_owned();
+                let outcome = self
+                    .localize(&(status.phrase)(""))
+                    .trim_matches([' ', ':', '：', '，'])
+                    .to_owned();
                 (Some(outcome), labels.fit(&status.label, fits))
             }
         }
@@ -197,6 +210,7 @@ impl Picture {
                 wordings: vec![words::refused_by(server)],
                 label: self.localize(&story::server(server)),
                 phrase: words::refused_by_name,
+                longer_phrase: None,
                 color: BAD,
             });
         }
@@ -208,6 +222,7 @@ impl Picture {
             wordings: vec![words::waiting_for(&call.label)],
             label: call.label.to_string(),
             phrase: words::waiting_for_in_short,
+            longer_phrase: None,
             color: MUTED,
         })
     }
@@ -219,12 +234,17 @@ impl Picture {
             wordings: vec![whole, phrase(label)],
             label: label.to_owned(),
             phrase,
+            longer_phrase: None,
             color,
         };
         let plain = match answer {
             AnswerView::Written(write) => status(words::written(write), write, words::written),
             AnswerView::NotWritten(write) => status(words::not_written(write), write, words::not_written),
-            AnswerView::Unknown(write) => status(words::outcome_unknown(write), write, ring::unknown),
+            AnswerView::Unknown(write) => Status {
+                wordings: vec![words::outcome_unknown(write)],
+                longer_phrase: Some(words::outcome_unknown),
+                ..status(ring::unknown(write), write, ring::unknown)
+            },
             AnswerView::Unread(key) => status(ring::unread(key), key, ring::unread),
             AnswerView::Value {
                 key,

@@ -36,7 +36,10 @@ const ADVICE: &[(&[&str], Advice)] = &[
     (&["set x=1", "put x=1", "c# writes"], Examples(&["write x=1", "write x=1 by c2"])),
     (&["write x=1 x=1", "write x=1 and x=1"], Examples(&["write x=1; write y=2"])),
     (&["say"], Examples(&["at 0 ms: say: …"])),
-    (&["c# stops", "c# quits", "c# aborts", "c# cancels", "c# times out", "give up", "stop c#"], Examples(&["c1 gives up"])),
+    (
+        &["c# stops", "c# quits", "c# aborts", "c# cancels", "c# times out", "give up", "stop c#"],
+        Examples(&["c1 gives up"]),
+    ),
     (&["drop #"], Examples(&["loss 10 %"])),
     (&["messages between"], Examples(&["drop every message from S1 to S2; drop every message from S2 to S1"])),
     (&["the old leader", "the former leader"], Hint(hints::name_former_leader)),

@@ -49,7 +49,8 @@ fn a_label_never_takes_over_another_meaning() {
 fn a_goal_and_homework_keep_the_label_that_they_need() {
     let script = |client| {
         format!(
-            "title: t\nlabels: c1 = app\ngoal: {client} was told v=1.0\nmay: write\nthen: say: Go.\nsolution: write v=1.0"
+            "title: t\nlabels: c1 = app\ngoal: {client} was told v=1.0\nmay: write\n\
+             then: say: Go.\nsolution: write v=1.0"
         )
     };
     let homework = without_solution(&script("app")).unwrap();

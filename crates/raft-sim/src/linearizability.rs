@@ -143,8 +143,8 @@ impl Linearizability {
             .called(CallId { client, serial }, operation);
     }
 
-    /// Records that a call will never return. A write stays open, because it may take effect at any later time or never.
-    /// A read has no effect, so it is forgotten.
+    /// Records that a call will never return. A write stays open, because it may take effect at any later time or
+    /// never. A read has no effect, so it is forgotten.
     pub fn abandoned(&mut self, client: ClientId, serial: Serial) {
         for register in &mut self.registers {
             register.forget_read(CallId { client, serial });

@@ -13,8 +13,8 @@ pub struct Recording {
     pub seed: u64,
     /// The commands in order, each with its moment. A command is carried out right after the last step of its moment.
     pub commands: Vec<(Moment, Command)>,
-    /// The positions of the [`Command::Crash`]es that a script calls planned stops, in order. They change how the history
-    /// is shown, but not the history itself, so codes and comparisons leave them out.
+    /// The positions of the [`Command::Crash`]es that a script calls planned stops, in order. They change how the
+    /// history is shown, but not the history itself, so codes and comparisons leave them out.
     pub planned_stops: Vec<usize>,
 }
 

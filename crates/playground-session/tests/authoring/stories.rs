@@ -73,7 +73,7 @@ fn an_abandoned_write_stays_unknown_even_if_it_commits() {
         "{english}"
     );
     assert!(
-        !english.contains("shop received") && !english.contains("lient 1"),
+        !english.contains("shop received") && !english.to_lowercase().contains("client 1"),
         "{english}"
     );
     assert!(told(&mut session, Lang::Zh).contains("shop 放弃等待：stock=7 的结果未知"));

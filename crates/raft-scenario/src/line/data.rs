@@ -1,8 +1,8 @@
 //! Reads keys and values, such as `user:42=alice`, `price=9.99` or `/config/replicas=3`.
 //!
 //! Without quotation marks, a key or a value is a run of any characters but spaces and the script's own
-//! [signs](SCRIPT_SIGNS). It stops before "//", and never ends in a period or a colon. A colon inside it can also be the
-//! one that ends a trigger; [`Line::with_data_colons_before`] lets the caller try both readings.
+//! [signs](SCRIPT_SIGNS). It stops before "//", and never ends in a period or a colon. A colon inside it can also be
+//! the one that ends a trigger; [`Line::with_data_colons_before`] lets the caller try both readings.
 
 use std::sync::Arc;
 

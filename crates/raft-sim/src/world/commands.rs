@@ -27,8 +27,8 @@ impl World {
         self.carry_out(command, CrashKind::Sudden, observer);
     }
 
-    /// Like [`World::command`], but a [`Command::Crash`] is reported as a planned stop. The history and its hash are the
-    /// same.
+    /// Like [`World::command`], but a [`Command::Crash`] is reported as a planned stop. The history and its hash are
+    /// the same.
     pub fn planned_command(&mut self, command: &Command, observer: &mut dyn Observer) {
         self.carry_out(command, CrashKind::Planned, observer);
     }

@@ -36,7 +36,15 @@ fn has_value(text: &str, value: &str) -> bool {
 /// The lines of each entry in a server's tray, from left to right.
 fn tray(picture: &Picture, marks: &[Mark], server: u64) -> Vec<Vec<String>> {
     let area = picture.ring.seat(server).card.unwrap().log;
-    let is_in_tray = |mark: &&Mark| matches!(mark, Mark::Stamp { glyph: Glyph::Entry(_), at, message: None, .. } if area.distance(*at) == 0.0);
+    let is_in_tray = |mark: &&Mark| match mark {
+        Mark::Stamp {
+            glyph: Glyph::Entry(_),
+            at,
+            message: None,
+            ..
+        } => area.distance(*at) == 0.0,
+        _ => false,
+    };
     let lines = |mark: &Mark| {
         stamped_texts(std::slice::from_ref(mark))
             .into_iter()
