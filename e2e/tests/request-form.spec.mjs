@@ -26,7 +26,7 @@ test("a visitor overwrites a key behind a partition and reads the stale value @f
   await open();
   await key.fill("x=1");
   await key.press("Enter");
-  await expect(form.getByRole("alert")).toHaveText(t("controls.key_rule", 16));
+  await expect(form.getByRole("alert")).toHaveText(t("controls.key_rule", 64));
   await key.fill("名");
   await value.clear();
   // Outside the form, most of these keys are shortcuts.

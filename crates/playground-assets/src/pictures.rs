@@ -20,7 +20,7 @@ use playground_session::picture::svg::Colors;
 use playground_session::picture::{Arrangement, Still, rules_still};
 use playground_session::session::{Action, Player, Session, Wait};
 use playground_session::view::ScenarioRun;
-use playground_text::{Lang, ServerNames};
+use playground_text::{Lang, Names};
 
 use markup::Figure;
 
@@ -97,7 +97,7 @@ fn check_choices(figure: &Figure, session: &Session, lang: Lang) -> Result<(), S
 fn highlight(figure: &Figure, commands: Option<&str>, lang: Lang) -> Result<Highlight, String> {
     let commands = commands.unwrap_or_default().split("--");
     let last = commands.filter_map(|command| command.strip_prefix("highlight=")).last();
-    Highlight::parse(last.unwrap_or(&figure.highlight), ServerNames::default()).map_err(|why| why.text(lang))
+    Highlight::parse(last.unwrap_or(&figure.highlight), Names::default()).map_err(|why| why.text(lang))
 }
 
 /// Readers press command buttons in any order, so each one must restart the figure and run to its end.
@@ -154,7 +154,7 @@ fn run_command(session: &mut Session, command: &str, lang: Lang) -> Result<u64, 
 
         // These leave the session as it is. A highlight is only validated here.
         Some(("highlight", targets)) => {
-            Highlight::parse(targets, ServerNames::default()).map_err(|why| why.text(lang))?;
+            Highlight::parse(targets, Names::default()).map_err(|why| why.text(lang))?;
         }
         None if matches!(command, "" | "reset") => {}
         _ => return Err(format!("only the browser knows the command `--{command}`")),

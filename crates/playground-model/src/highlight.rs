@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{ServerNames, Text, problems};
+use playground_text::{Names, Text, problems};
 
 /// Something in the picture that can be highlighted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,7 +25,7 @@ pub struct Highlight(Rc<[Target]>);
 
 impl Highlight {
     /// Parses a list such as `S1, index 2, db-3 index 4`. An empty text and `none` highlight nothing.
-    pub fn parse(text: &str, names: ServerNames) -> Result<Highlight, Text> {
+    pub fn parse(text: &str, names: Names) -> Result<Highlight, Text> {
         let sample = || format!("{}, index 2, {} index 4", names.of(1), names.of(3));
         let items = text.split([',', '，', '、']).map(str::trim);
         let items = items.filter(|item| !item.is_empty() && !item.eq_ignore_ascii_case("none"));
@@ -64,12 +64,16 @@ impl FromIterator<Target> for Highlight {
 }
 
 impl Target {
-    /// Parses one item in any letter case: `S1`, `C2`, `index 3` or `S1 index 3`. A server's name can replace `S1`.
-    fn parse(item: &str, names: ServerNames) -> Option<Target> {
+    /// Parses one item in any letter case: `S1`, `C2`, `index 3` or `S1 index 3`. A name can replace `S1` or `C2`.
+    fn parse(item: &str, names: Names) -> Option<Target> {
         let item = item.to_lowercase();
         let server = |text: &str| {
             let named = names.given().iter().position(|name| name.to_lowercase() == text.trim());
             named.map(|nth| nth as u64 + 1).or_else(|| number_after("s", text))
+        };
+        let client = || {
+            let (client, _) = names.clients().find(|(_, name)| name.to_lowercase() == item)?;
+            Some(Target::Client(client))
         };
         let entry = || {
             let (owner, index) = split_index(&item)?;
@@ -81,6 +85,7 @@ impl Target {
         entry()
             .or_else(|| number_after("c", &item).map(Target::Client))
             .or_else(|| server(&item).map(Target::Server))
+            .or_else(client)
     }
 }
 
@@ -106,8 +111,14 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_client_can_be_named_by_its_label() {
+        let names = Names::default().with_clients(&["", "Billing"]);
+        assert!(Highlight::parse("billing", names).unwrap().has(Target::Client(2)));
+    }
+
+    #[test]
     fn a_list_names_servers_clients_indexes_and_entries() {
-        let highlight = Highlight::parse(" S1,index 2，s3 Entry 4, C2,", ServerNames::default()).unwrap();
+        let highlight = Highlight::parse(" S1,index 2，s3 Entry 4, C2,", Names::default()).unwrap();
         let entry = Target::Entry { server: 3, index: 4 };
         let expected = [Target::Server(1), Target::Index(2), entry, Target::Client(2)];
         assert!(highlight.targets().eq(expected));
@@ -117,10 +128,7 @@ mod tests {
         assert!(highlight.covers(3, 4));
         assert!(!highlight.covers(1, 4));
 
-        assert_eq!(
-            Highlight::parse("none", ServerNames::default()),
-            Ok(Highlight::default())
-        );
+        assert_eq!(Highlight::parse("none", Names::default()), Ok(Highlight::default()));
     }
 
     #[test]
@@ -135,7 +143,7 @@ mod tests {
             "sentry",
             "east 2",
         ];
-        let names = ServerNames::new(&given);
+        let names = Names::new(&given);
         for (server, name) in (1..).zip(given) {
             let text = format!("{name}, {} index 4, {name} entry 5, S{server}", name.to_uppercase());
             let entry = |index| Target::Entry { server, index };
@@ -150,7 +158,7 @@ mod tests {
     #[test]
     fn an_error_quotes_the_item_that_is_wrong() {
         for item in ["S0", "2", "index", "index -1", "C1 index 2", "S1 S2", "领导者"] {
-            let parsed = Highlight::parse(&format!("S1, {item}"), ServerNames::default());
+            let parsed = Highlight::parse(&format!("S1, {item}"), Names::default());
             let problem = parsed.unwrap_err().text(Lang::En);
             assert!(problem.starts_with(&format!("“{item}”")), "{problem}");
         }

@@ -109,7 +109,7 @@ pub fn operation(operation: &Operation) -> Rc<str> {
 /// Cuts a label short for a sentence. The lines about a request and its answer have it in full.
 pub fn brief(label: &str) -> Rc<str> {
     /// Counting bytes allows fewer Chinese characters, which are wider.
-    const BYTES_MAX: usize = 40;
+    const BYTES_MAX: usize = 64;
     Labels::default().fit(label, |text| text.len() <= BYTES_MAX).into()
 }
 
@@ -223,8 +223,8 @@ mod tests {
     #[test]
     fn only_a_long_label_is_cut_short() {
         assert_eq!(
-            &*brief("/registry/leases/kube-system/kube-scheduler=node-2"),
-            "…/kube-system/kube-scheduler=node-2"
+            &*brief("/registry/coordination.k8s.io/leases/kube-system/kube-scheduler=node-2"),
+            "…/leases/kube-system/kube-scheduler=node-2"
         );
         assert_eq!(&*brief("x=一二三四五六七八九十"), "x=一二三四五六七八九十");
     }

@@ -6,6 +6,7 @@ use playground_text::Text;
 use raft_core::ReadMode;
 
 use super::Layer;
+use super::label::Conditional;
 use super::{Actor, AnswerView, EntryView};
 
 /// A message in flight, between servers or between a client and a server.
@@ -46,7 +47,7 @@ pub enum Cargo {
     /// Why the sender refuses, in two or three words.
     Refusal(Text),
     /// A client's write, as in `x=3`.
-    Write(Rc<str>),
+    Write(Rc<str>, Option<Conditional>),
     /// The key that a client reads, and how.
     Read(Rc<str>, ReadMode),
     /// A heartbeat by which a leader confirms its leadership for a read, or the reply to one.

@@ -1,6 +1,6 @@
 //! How an author wants a cluster to look. Both a scenario and the element's attributes can say so.
 
-use playground_text::ServerNames;
+use playground_text::Names;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::table::Omissions;
@@ -9,7 +9,7 @@ use super::{Layers, PartSet};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Presentation {
     #[serde(serialize_with = "write_names", deserialize_with = "read_names")]
-    pub names: ServerNames,
+    pub names: Names,
     pub show: Option<PartSet>,
     pub layers: Option<Layers>,
     /// Only a scenario can leave parts of the table out.
@@ -33,11 +33,11 @@ impl Presentation {
     }
 }
 
-fn write_names<S: Serializer>(names: &ServerNames, serializer: S) -> Result<S::Ok, S::Error> {
+fn write_names<S: Serializer>(names: &Names, serializer: S) -> Result<S::Ok, S::Error> {
     (names.given(), names.given_to_clients()).serialize(serializer)
 }
 
-fn read_names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<ServerNames, D::Error> {
+fn read_names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Names, D::Error> {
     let (servers, clients) = <(Vec<String>, Vec<String>)>::deserialize(deserializer)?;
-    Ok(ServerNames::new(&servers).with_clients(&clients))
+    Ok(Names::new(&servers).with_clients(&clients))
 }

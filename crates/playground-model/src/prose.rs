@@ -1,7 +1,7 @@
 //! The markup in an author's text: backticks enclose code, and outside them, `S1` to `S9` refer to servers and `C1` to
 //! a client.
 
-use playground_text::ServerNames;
+use playground_text::Names;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Span {
@@ -17,7 +17,7 @@ impl Span {
 }
 
 /// Splits a text into words and code. A backtick without a partner is an ordinary character.
-pub fn spans(text: &str, names: ServerNames) -> Vec<Span> {
+pub fn spans(text: &str, names: Names) -> Vec<Span> {
     let words = |text| Span::words(with_names(text, names));
     let mut spans = Vec::new();
     let mut rest = text;
@@ -39,7 +39,7 @@ pub fn spans(text: &str, names: ServerNames) -> Vec<Span> {
 }
 
 /// A text for places that cannot show code.
-pub fn plain(text: &str, names: ServerNames) -> String {
+pub fn plain(text: &str, names: Names) -> String {
     spans(text, names).into_iter().map(|span| span.text).collect()
 }
 
@@ -52,7 +52,7 @@ pub fn names(text: &str, label: &str) -> bool {
 
 /// Replaces each whole word from `S1` to `S9` with that server's name, and `C1` or `c1` with that client's if it has
 /// one. `S10` and `OS1` stay as they are.
-fn with_names(text: &str, names: ServerNames) -> String {
+fn with_names(text: &str, names: Names) -> String {
     let is_boundary = |letter: char| !letter.is_ascii_alphanumeric() && letter != '_';
     let pieces = text.split_inclusive(is_boundary).flat_map(|piece| {
         let (word, boundary) = piece.split_at(piece.trim_end_matches(is_boundary).len());
@@ -73,7 +73,7 @@ mod tests {
 
     #[test]
     fn servers_get_their_names_outside_code() {
-        let names = ServerNames::new(&["a", "b", "c"]);
+        let names = Names::new(&["a", "b", "c"]);
         assert_eq!(
             plain("S1’s log, 由S2写入 `S3`; S4, S10, OS1 `", names),
             "a’s log, 由b写入 S3; S4, S10, OS1 `"

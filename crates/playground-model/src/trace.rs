@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{ServerNames, Text};
+use playground_text::{Names, Text};
 
 /// The open trace in a scene. Handles are compared by pointer.
 #[derive(Clone, Debug)]
@@ -30,7 +30,7 @@ impl Eq for TraceHandle {}
 pub struct OpenTrace {
     /// The trace's file name.
     pub name: Rc<str>,
-    pub names: ServerNames,
+    pub names: Names,
     /// The number of servers and events in the trace, and its duration.
     pub summary: Text,
     /// The name of each run in the file, and whether that run violates a guarantee.

@@ -6,8 +6,9 @@
 //! The boxes are small, so each text comes in several *wordings*, longest first. The first that fits is drawn.
 //! The word that tells a request's outcome is never left out. If the value leaves no room for it, it joins the name.
 
-use playground_model::{AnswerView, ClientView, Flaw, Scene, Target};
-use playground_text::{Locale, Text, picture as words, ring, story};
+use playground_model::label::Labels;
+use playground_model::{AnswerView, ClientView, Flaw, PendingCall, Scene, Target};
+use playground_text::{Locale, Text, picture as words, ring, sequence, story, trace};
 
 use super::glyph::Glyph;
 use super::shape::{Dash, Pen};
@@ -31,16 +32,39 @@ const HALF_LINE_EMS: f64 = 0.62;
 const WIDTH_STEP_EMS: f64 = 2.0;
 const WIDTH_MAX_EMS: f64 = 16.0;
 
-/// What a client has been told, or is waiting for.
+/// What a client has been told, or is waiting for, in ever shorter forms.
 struct Status {
     /// With the whole request.
     wordings: Vec<Text>,
-    /// If none of those fits: the request's label, and the phrase that tells its outcome.
+    /// The request's label, and the phrases that tell its outcome around a part of it.
     label: String,
-    phrase: fn(&str) -> Text,
-    /// A clearer phrase that is worth giving up the key for.
-    longer_phrase: Option<fn(&str) -> Text>,
+    phrases: Vec<fn(&str) -> Text>,
+    /// The outcome alone, for the line above the label.
+    outcome: Text,
     color: Shade,
+}
+
+impl Status {
+    /// A status whose only phrase is also its wording.
+    fn new(label: &str, phrase: fn(&str) -> Text, outcome: Text, color: Shade) -> Status {
+        Status {
+            wordings: vec![phrase(label)],
+            label: label.to_owned(),
+            phrases: vec![phrase],
+            outcome,
+            color,
+        }
+    }
+
+    fn preferring(mut self, wording: Text) -> Status {
+        self.wordings.insert(0, wording);
+        self
+    }
+
+    fn of_call(call: &PendingCall) -> Status {
+        Status::new(&call.label, words::waiting_for_in_short, words::is_waiting(), MUTED)
+            .preferring(words::waiting_for(&call.label))
+    }
 }
 
 /// The width that the status lines need for long writes, in multiples of the font size.
@@ -105,11 +129,22 @@ impl Picture {
         let missed_write = scene.situation.write_missed_by(client.id);
         let mut name = self.client_name(client, missed_write, width_max + NAME_OVERHANG, shade(INK));
         let has_two_lines = place.height > TWO_LINES_EMS * font.size();
-        if has_two_lines && let Some(status) = self.status(client) {
-            let (outcome, line) = self.fit_status(scene, &status, width_max);
-            if let Some(outcome) = outcome {
-                name = self.name_with_outcome(client, &outcome, width_max + NAME_OVERHANG, shade(status.color));
+        if has_two_lines && let Some(mut status) = self.status(client) {
+            let mut line = self.status_line(scene, &status, width_max);
+            // An old answer must not take the line that says that the client is waiting again.
+            if line.is_none()
+                && client.refused_by.is_none()
+                && let Some(call) = &client.call
+            {
+                status = Status::of_call(call);
+                line = self.status_line(scene, &status, width_max);
             }
+            let line = line.unwrap_or_else(|| {
+                name = self.name_with_outcome(client, &status.outcome, width_max + NAME_OVERHANG, shade(status.color));
+                self.tray_labels(scene)
+                    .labels
+                    .fit(&status.label, |text| font.width(text) <= width_max)
+            });
             let half_line = Point::new(0.0, font.size() * HALF_LINE_EMS);
             marks.push(Mark::stamp(name, place.center() - half_line));
             marks.push(Mark::stamp(
@@ -123,43 +158,28 @@ impl Picture {
         }
     }
 
-    /// A status line, and the words for the outcome if the line has no room for them.
-    fn fit_status(&self, scene: &Scene, status: &Status, width_max: f64) -> (Option<String>, String) {
+    /// A line with the outcome and the whole value, if one fits.
+    fn status_line(&self, scene: &Scene, status: &Status, width_max: f64) -> Option<String> {
         let fits = |text: &str| self.ring.metrics().note.width(text) <= width_max;
         let mut wordings = status.wordings.iter().map(|text| self.localize(text));
-        if let Some(line) = wordings.find(|line| fits(line)) {
-            return (None, line);
-        }
-        let labels = self.tray_labels(scene).labels;
-        let line_with = |phrase: fn(&str) -> Text| {
-            let line = |label: &str| self.localize(&phrase(label));
-            let label = labels.fit_with_whole_value(&status.label, |label| fits(&line(label)))?;
-            Some(line(&label))
-        };
-        match status
-            .longer_phrase
-            .and_then(line_with)
-            .or_else(|| line_with(status.phrase))
-        {
-            Some(line) => (None, line),
-            None => {
-                let outcome = self
-                    .localize(&(status.phrase)(""))
-                    .trim_matches([' ', ':', '：', '，'])
-                    .to_owned();
-                (Some(outcome), labels.fit(&status.label, fits))
-            }
-        }
+        wordings.find(|line| fits(line)).or_else(|| {
+            let labels = self.tray_labels(scene).labels;
+            status.phrases.iter().find_map(|phrase| {
+                let line = |label: &str| self.localize(&phrase(label));
+                let label = labels.fit_with_whole_value(&status.label, |label| fits(&line(label)))?;
+                Some(line(&label))
+            })
+        })
     }
 
-    /// A first line such as "C1 written".
-    fn name_with_outcome(&self, client: &ClientView, outcome: &str, width_max: f64, color: Shade) -> Glyph {
+    /// A first line such as "C1: written". A long name keeps the part that tells it from the other clients' names.
+    fn name_with_outcome(&self, client: &ClientView, outcome: &Text, width_max: f64, color: Shade) -> Glyph {
         let font = self.ring.metrics().note;
-        let name = font.abridged(
-            &self.locale.names.client_in_short(client.id),
-            width_max - font.width(&format!(": {outcome}")),
-        );
-        Glyph::plain_text(format!("{name}: {outcome}"), font, color)
+        let line = |name: &str| self.localize(&sequence::with_colon(trace::name(name), outcome.clone()));
+        let names: Labels = self.locale.names.clients().map(|(_, name)| name.into()).collect();
+        let name = self.locale.names.client_in_short(client.id);
+        let name = names.fit(&name, |name| font.width(&line(name)) <= width_max);
+        Glyph::plain_text(line(&name), font, color)
     }
 
     /// The name and the answer, for a box that has only one line. `None` while the client waits, or if they don't fit.
@@ -209,60 +229,48 @@ impl Picture {
             return Some(Status {
                 wordings: vec![words::refused_by(server)],
                 label: self.localize(&story::server(server)),
-                phrase: words::refused_by_name,
-                longer_phrase: None,
+                phrases: Vec::new(),
+                outcome: words::is_refused(),
                 color: BAD,
             });
         }
-        if let Some(answer) = client.shown_answer() {
-            return Some(self.answer_status(client, answer));
+        match client.shown_answer() {
+            Some(answer) => Some(self.answer_status(client, answer)),
+            None => client.call.as_ref().map(Status::of_call),
         }
-        let call = client.call.as_ref()?;
-        Some(Status {
-            wordings: vec![words::waiting_for(&call.label)],
-            label: call.label.to_string(),
-            phrase: words::waiting_for_in_short,
-            longer_phrase: None,
-            color: MUTED,
-        })
     }
 
     /// Words an answer, and adds what is wrong with it, if anything. That word is then the last to go.
     fn answer_status(&self, client: &ClientView, answer: &AnswerView) -> Status {
         let color = answer_color(client, answer);
-        let status = |whole: Text, label: &str, phrase: fn(&str) -> Text| Status {
-            wordings: vec![whole, phrase(label)],
-            label: label.to_owned(),
-            phrase,
-            longer_phrase: None,
-            color,
-        };
         let plain = match answer {
-            AnswerView::Written(write) => status(words::written(write), write, words::written),
-            AnswerView::NotWritten(write) => status(words::not_written(write), write, words::not_written),
+            AnswerView::Written(write) => Status::new(write, words::written, words::is_written(), color),
+            AnswerView::NotWritten(write) => Status::new(write, words::not_written, words::is_not_written(), color),
             AnswerView::Unknown(write) => Status {
-                wordings: vec![words::outcome_unknown(write)],
-                longer_phrase: Some(words::outcome_unknown),
-                ..status(ring::unknown(write), write, ring::unknown)
+                phrases: vec![words::outcome_unknown, ring::unknown],
+                ..Status::new(write, words::outcome_unknown, words::is_unknown(), color)
             },
-            AnswerView::Unread(key) => status(ring::unread(key), key, ring::unread),
+            AnswerView::Unread(key) => Status::new(key, ring::unread, words::is_unread(), color),
             AnswerView::Value {
                 key,
                 value: Some(value),
-            } => status(words::value(key, value), &format!("{key}={value}"), words::got),
-            AnswerView::Value { key, value: None } => status(words::no_value(key), key, words::no_value_in_short),
+            } => Status::new(&format!("{key}={value}"), words::got, words::has_read(), color)
+                .preferring(words::value(key, value)),
+            AnswerView::Value { key, value: None } => {
+                Status::new(key, words::no_value_in_short, words::is_unset(), color).preferring(words::no_value(key))
+            }
         };
-        let with_flaw: fn(&str) -> Text = match client.flaw {
+        let (with_flaw, outcome): (fn(&str) -> Text, Text) = match client.flaw {
             None => return plain,
-            Some(Flaw::Stale) => words::stale,
-            Some(Flaw::Wrong) => words::wrong,
-            Some(Flaw::Lost) => words::lost,
+            Some(Flaw::Stale) => (words::stale, words::is_stale()),
+            Some(Flaw::Wrong) => (words::wrong, words::is_wrong()),
+            Some(Flaw::Lost) => (words::lost, words::is_lost()),
         };
         let gist = match answer {
-            AnswerView::Written(_) | AnswerView::Value { value: Some(_), .. } => plain.label,
-            _ => self.localize(&(plain.phrase)(&plain.label)),
+            AnswerView::Value { key, value: None } => self.localize(&words::no_value_in_short(key)),
+            _ => plain.label,
         };
-        status(with_flaw(&self.localize(&plain.wordings[0])), &gist, with_flaw)
+        Status::new(&gist, with_flaw, outcome, color).preferring(with_flaw(&self.localize(&plain.wordings[0])))
     }
 }
 

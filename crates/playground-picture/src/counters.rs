@@ -12,7 +12,7 @@
 //!
 //! A healthy leader's no-op has no tally unless a line is about it, because a newcomer takes its commit for a write.
 
-use playground_model::label::Conditional;
+use playground_model::label::{self, Conditional};
 use playground_model::situation::{Fate, Write};
 use playground_model::{
     Copies, EffectKind, EntryView, Layer, Outlook, Role, Scene, ServerView, Tally, TallyGroup, VoteState,
@@ -144,8 +144,11 @@ impl Picture {
         let is_stuck = |write: &&Write| matches!(write.fate, Fate::Stuck { leader, .. } if leader == server.id);
         let mut wordings = match scene.situation.writes.iter().rfind(is_stuck) {
             Some(write) => {
-                let names = [self.write_name(scene, &write.label)].into_iter();
-                let names = names.chain(self.shortest_write_name(scene, &write.label));
+                // The situation's label is meant for a sentence, and may have been cut short.
+                let whole = scene.write_labels().find(|whole| label::brief(whole) == write.label);
+                let label = whole.unwrap_or(&write.label);
+                let names = [self.write_name(scene, label)].into_iter();
+                let names = names.chain(self.shortest_write_name(scene, label));
                 names.map(|name| words::stranded(&name)).collect()
             }
             None => vec![words::stranded_idle()],

@@ -5,7 +5,7 @@
 //! without its text.
 
 use playground_model::{AnswerView, Cargo, MessageKind, MessageView, Scene, label};
-use playground_text::{Lang, Text, logs, picture as words};
+use playground_text::{Lang, Text, logs, picture as words, trace};
 
 use super::Picture;
 use super::glyph::{Glyph, Pill};
@@ -67,8 +67,10 @@ impl Picture {
                     name
                 }
             }
-            Cargo::Write(write) if is_roomy => self.localize(&words::write(&shorten(write))),
-            Cargo::Write(write) => shorten(write),
+            Cargo::Write(write, conditional) => {
+                let phrase = if is_roomy { words::write } else { trace::name };
+                self.localize(&label::Conditional::added_to(*conditional, phrase(&shorten(write))))
+            }
             Cargo::Read(key, mode) => self.localize(&label::read(&shorten(key), *mode)),
             Cargo::Answer(answer) => self.answer_words(scene, answer, is_roomy),
         };

@@ -6,7 +6,7 @@
 
 use playground_model::example::Stop;
 use playground_model::{Actor, ClientView, EntryView, Focus, Highlight, Scene, Selection, Target, prose};
-use playground_text::{ServerNames, controls};
+use playground_text::{Names, controls};
 
 use super::Picture;
 
@@ -18,7 +18,7 @@ pub(super) struct Subject<'a> {
     /// The latest line or the caption; empty if there is neither.
     words: String,
     names_no_ops: bool,
-    names: ServerNames,
+    names: Names,
 }
 
 impl Picture {

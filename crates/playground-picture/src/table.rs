@@ -268,7 +268,7 @@ impl Picture {
                 continue;
             };
             let mut chip = self.table_chip(scene, &entry, &grid.labels, cell.width);
-            if !subject.labels_no_op(log.server, index) {
+            if !subject.labels_no_op(log.server, index) && !scene.cluster.shows_only_terms {
                 chip = self.quieted(chip, &entry);
             }
             if has_large_labels {

@@ -67,7 +67,10 @@ impl Picture {
         let value_width = self.value_width(entry);
         let prefers_pairs = self.ring.spec.is_wide() || style.labels.named_key().is_some();
         if prefers_pairs && value_width <= self.pair_room() / 2.0 {
-            style.paired_width.clamp(value_width, self.lone_width())
+            style.paired_width.max(value_width).min(self.lone_width())
+        } else if self.ring.spec.is_wide() && value_width > self.lone_width() && style.labels.iter().nth(1).is_some() {
+            // The value is cut anyway, so it leaves room for the one before it.
+            (self.pair_room() / 2.0).floor()
         } else {
             self.lone_width()
         }

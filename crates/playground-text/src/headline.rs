@@ -56,11 +56,11 @@ crate::texts! {
     majority_without(servers: Vec<crate::Text>, leader, reached, voters) =
         "{servers} {servers|is|are} down, but {leader:name} has a majority: {reached} of {voters}.",
         "{servers} 已宕机，但 {leader:name} 一方仍然过半：{voters} 个中有 {reached} 个。";
-    not_running(servers: Vec<crate::Text>) = "{servers} {servers|is|are} not running.", "{servers} 已停机。";
+    not_running(servers: Vec<crate::Text>) = "{servers} {servers|is|are} not running.", "{servers} 未运行。";
     majority_without_stopped(servers: Vec<crate::Text>, leader, reached, voters) =
         "{servers} {servers|is|are} not running, but {leader:name} has a majority: {reached} of {voters}.",
-        "{servers} 已停机，但 {leader:name} 一方仍然过半：{voters} 个中有 {reached} 个。";
-    none_running = "No server is running.", "所有节点都已停机。";
+        "{servers} 未运行，但 {leader:name} 一方仍然过半：{voters} 个中有 {reached} 个。";
+    none_running = "No server is running.", "没有节点在运行。";
     majority_left(leader, reached, voters) = "{leader:name} is not in touch with all voters, but has a majority: {reached} of {voters}.",
         "{leader:name} 与部分节点不互通，但仍然过半：{voters} 个中有 {reached} 个。";
     disks_stalled(leader) = "{leader:name} cannot commit new writes while a disk that it needs is stalled.",

@@ -15,6 +15,7 @@
 //! | `{from:name}` | the server with this number: `S2`, or its name in the [`Locale`] |
 //! | `{client:or C#}` | the client's name in the [`Locale`], or else these words with its number for the `#`: `C2` |
 //! | `{entries\|entry\|entries}` | one of two words, depending on whether the number or the list's length is 1 |
+//! | `{write:data}` | the user's word, set off from the Chinese that follows it even if it is Chinese too |
 //! | `{us:s}` | microseconds as seconds, to the millisecond: `3.412` |
 //! | `{us:ms}` | microseconds as milliseconds: `2.5` |
 //! | `{ppm:%}` | millionths as a percentage: `0.5` |
@@ -34,7 +35,7 @@ mod translation;
 mod usage;
 
 pub use lang::Lang;
-pub use locale::{Locale, ServerNames};
+pub use locale::{Locale, Names};
 #[cfg(not(target_family = "wasm"))]
 pub use table::{SCRIPT_TOPICS, all, missing, names, table};
 pub use table::{install, is_installed};

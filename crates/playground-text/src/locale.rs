@@ -9,14 +9,14 @@ use crate::Lang;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Locale {
     pub lang: Lang,
-    pub names: ServerNames,
+    pub names: Names,
 }
 
 impl From<Lang> for Locale {
     fn from(lang: Lang) -> Locale {
         Locale {
             lang,
-            names: ServerNames::default(),
+            names: Names::default(),
         }
     }
 }
@@ -26,15 +26,15 @@ impl From<Lang> for Locale {
 ///
 /// Nearly every view needs them, so each distinct list is interned and then passed around as freely as a language.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct ServerNames {
+pub struct Names {
     servers: &'static [String],
     /// By number, from 1. An empty string stands for a client without a name.
     clients: &'static [String],
 }
 
-impl ServerNames {
-    pub fn new(names: &[impl AsRef<str>]) -> ServerNames {
-        ServerNames {
+impl Names {
+    pub fn new(names: &[impl AsRef<str>]) -> Names {
+        Names {
             servers: interned(names),
             clients: &[],
         }
@@ -42,8 +42,8 @@ impl ServerNames {
 
     /// Replaces the clients' names. An empty string leaves a client without one.
     #[must_use]
-    pub fn with_clients(self, names: &[impl AsRef<str>]) -> ServerNames {
-        ServerNames {
+    pub fn with_clients(self, names: &[impl AsRef<str>]) -> Names {
+        Names {
             clients: interned(names),
             ..self
         }
@@ -54,7 +54,7 @@ impl ServerNames {
         self.servers
     }
 
-    /// The list that [`ServerNames::with_clients`] has got.
+    /// The list that was passed to [`Names::with_clients`].
     pub fn given_to_clients(self) -> &'static [String] {
         self.clients
     }
@@ -67,9 +67,9 @@ impl ServerNames {
 
     /// These names, and the `others` for the servers or the clients if these have none for them.
     #[must_use]
-    pub fn or(self, others: ServerNames) -> ServerNames {
+    pub fn or(self, others: Names) -> Names {
         let or = |own: &'static [String], other| if own.is_empty() { other } else { own };
-        ServerNames {
+        Names {
             servers: or(self.servers, others.servers),
             clients: or(self.clients, others.clients),
         }

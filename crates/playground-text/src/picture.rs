@@ -74,11 +74,11 @@ crate::texts! {
     /// Joint consensus. Each argument looks like `1/2`: the votes received and the votes needed.
     joint(old: &str, new: &str) = "{old} old, {new} new", "旧 {old}，新 {new}";
     committed(entry: &str) = "{entry} is committed", "{entry}已提交";
-    had_no_effect(entry: &str) = "{entry} had no effect", "{entry}未生效";
+    had_no_effect(entry: &str) = "{entry} had no effect", "{entry:data}未生效";
     committed_with(entry: &str, copies) = "{entry} committed: {copies} {copies|copy|copies}", "{entry}已提交，{copies} 个副本";
     old_term(entry: &str) = "{entry} is on hold: from an old term", "{entry}来自旧任期，暂不提交";
     old_term_in_short = "old term: on hold", "旧任期，暂不提交";
-    stranded(entry: &str) = "{entry} is stuck: no majority", "{entry}无法提交：凑不齐多数派";
+    stranded(entry: &str) = "{entry} is stuck: no majority", "{entry:data}无法提交：凑不齐多数派";
     stranded_idle = "no majority can reply", "收不到过半响应";
     stranded_in_short = "no majority", "凑不齐多数派";
     no_majority(connected, voters, needed) = "No majority: {connected} of {voters} {voters|voter|voters} available, {needed} needed",
@@ -152,12 +152,23 @@ crate::texts! {
     client_overlapped(client, write: &str) = "{client:or C#} overlapped {write}", "{client:or C#} 与 {write} 并发";
     client_concurrent(client) = "{client:or C#} overlapped", "{client:or C#} 并发读";
     refused_by(server) = "refused by {server:name}", "被 {server:name} 拒绝";
-    refused_by_name(server: &str) = "refused by {server}", "拒绝方：{server}";
+    /// For a card that is too narrow for a whole phrase, these follow the client's name.
+    is_written = "written", "已写入";
+    is_not_written = "not written", "未写入";
+    is_unknown = "unknown", "结果未知";
+    is_unread = "not read", "未读到";
+    has_read = "got", "读到";
+    is_unset = "found no", "不存在";
+    is_waiting = "awaits", "等待";
+    is_refused = "refused by", "被拒绝";
+    is_stale = "stale", "旧值";
+    is_wrong = "wrong", "有误";
+    is_lost = "lost", "丢失";
     stale(answer: &str) = "{answer} (stale)", "{answer}，旧值";
     wrong(answer: &str) = "{answer} (wrong)", "{answer}，有误";
     lost(answer: &str) = "{answer} (lost)", "{answer}（丢失）";
-    written(write: &str) = "{write} written", "{write} 已写入";
-    not_written(write: &str) = "{write} not written", "{write} 未写入";
+    written(write: &str) = "{write} written", "{write:data}已写入";
+    not_written(write: &str) = "{write} not written", "{write:data}未写入";
     outcome_unknown(write: &str) = "{write}: outcome unknown", "{write}：结果未知";
     value(key: &str, value: &str) = "{key} was {value}", "读到 {key}={value}";
     /// The pair may have lost its key.

@@ -8,8 +8,8 @@ crate::texts! {
     pre_candidate = "pre-candidate", "PreCandidate";
     candidate = "candidate", "Candidate";
     leader = "leader", "Leader";
-    unknown(write: &str) = "{write} unknown", "{write} 结果未知";
-    unread(key: &str) = "{key} not read", "{key} 未读到";
+    unknown(write: &str) = "{write} unknown", "{write:data}结果未知";
+    unread(key: &str) = "{key} not read", "{key:data}未读到";
     gave_up(outcome: crate::Text) = "gave up: {outcome}", "已放弃：{outcome}";
     crashed = "crashed", "已宕机";
     stopped = "stopped", "已停机";

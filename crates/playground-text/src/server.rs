@@ -132,7 +132,7 @@ crate::texts! {
     last_crash = "last crash", "上次宕机";
     whole_disk = "its whole disk (wiped then or later)", "整个磁盘（当时或之后被清空）";
     last_stop = "last stop", "上次停机";
-    stop_lost = "the last stop lost", "上次停机丢失了";
+    stop_lost = "lost at the last stop", "上次停机丢失了";
     crash_lost = "the last crash lost", "上次宕机丢失了";
 
     vote_for_itself = "its vote for itself", "投给自己的选票";

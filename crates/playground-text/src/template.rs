@@ -104,7 +104,12 @@ fn write(arg: &Arg, form: &str, locale: Locale, out: &mut String) {
             None => append(&unnamed.replace('#', &client.to_string()), lang, out),
         },
         Arg::Number(number) => append(&formatted(*number, form), lang, out),
-        Arg::Word(word) => append(word, lang, out),
+        Arg::Word(word) => {
+            append(word, lang, out);
+            if form == ":data" && lang == Lang::Zh && word.ends_with(is_chinese) {
+                out.push('\u{a0}');
+            }
+        }
         Arg::Text(text) => text.write(locale, out),
         Arg::List(texts) if form.starts_with('|') => append(&formatted(texts.len() as u64, form), lang, out),
         Arg::List(texts) => {

@@ -22,7 +22,7 @@ pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
             cargo => cargo,
         },
         Packet::Request(request) => match &request.operation {
-            Operation::Write(write) => Cargo::Write(label::write(write)),
+            Operation::Write(write) => Cargo::Write(label::write(write), label::Conditional::of_write(write)),
             read @ Operation::Read { mode, .. } => Cargo::Read(label::operation(read), *mode),
         },
         Packet::Reply(reply) => match &reply.result {
@@ -39,7 +39,7 @@ pub(super) fn cargo(timeline: &Timeline, in_flight: &InFlight) -> Cargo {
 /// Whether a cargo stays the same for the whole flight. Other cargo depends on what the servers know by now.
 pub(super) fn is_final(cargo: &Cargo) -> bool {
     match cargo {
-        Cargo::Write(_) | Cargo::Read(..) | Cargo::Refusal(_) => true,
+        Cargo::Write(..) | Cargo::Read(..) | Cargo::Refusal(_) => true,
         Cargo::Entry(_, entry) => entry.change.is_none(),
         _ => false,
     }

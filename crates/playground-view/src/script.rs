@@ -11,7 +11,7 @@
 //! Call `advance` until it returns false, and then `finish`, which does any remaining work without a pause.
 
 use playground_model::example::Example;
-use playground_text::{Lang, Locale, ServerNames, Text, examples as words, mistakes, problems, reasons};
+use playground_text::{Lang, Locale, Names, Text, examples as words, mistakes, problems, reasons};
 use raft_scenario::{
     Attempts, Audience, Failure, FailureKind, ImageSetting, Judged, ParseError, Play, Playing, Scenario,
 };
@@ -84,22 +84,21 @@ impl PlayedExample {
 impl ScenarioRun {
     /// Fails if the text is not a valid scenario.
     pub fn new(text: &str) -> Result<ScenarioRun, Text> {
-        ScenarioRun::with_names(text, ServerNames::default())
+        ScenarioRun::with_names(text, Names::default())
     }
 
     /// Like [`ScenarioRun::new`]. If the scenario has no names of its own, its instructions can use these.
-    pub fn with_names(text: &str, names: ServerNames) -> Result<ScenarioRun, Text> {
+    pub fn with_names(text: &str, names: Names) -> Result<ScenarioRun, Text> {
         ScenarioRun::parse(text, names, Audience::Reader).map_err(|error| problems::bad_file(error.describe()))
     }
 
     /// Like [`ScenarioRun::new`], but for the script's author. The error has a line and a column for the editor.
     pub fn of_draft(text: &str, lang: Lang) -> Result<ScenarioRun, Remark> {
-        ScenarioRun::parse(text, ServerNames::default(), Audience::Author)
-            .map_err(|error| Remark::of_mistake(&error, lang))
+        ScenarioRun::parse(text, Names::default(), Audience::Author).map_err(|error| Remark::of_mistake(&error, lang))
     }
 
     /// Like [`ScenarioRun::with_names`], but the error is not worded yet.
-    pub fn parse(text: &str, names: ServerNames, audience: Audience) -> Result<ScenarioRun, ParseError> {
+    pub fn parse(text: &str, names: Names, audience: Audience) -> Result<ScenarioRun, ParseError> {
         let scenario = Scenario::parse_with_names(text, names)?;
         // Validate the lines about the scenario's looks now, so that `to_example` cannot fail on them later.
         presentation(&scenario)?;

@@ -1,6 +1,6 @@
 //! Removes the solution from a puzzle's text: for a link, or together with all other help, for homework.
 
-use playground_text::ServerNames;
+use playground_text::Names;
 
 use crate::head::heading_names;
 use crate::line::Line;
@@ -19,17 +19,17 @@ const LOOK_HEADINGS: &[&str] = &["show", "layers", "hide", "lifelines", "labels"
 /// comments. The result has the same start and goals, so it accepts the same solutions. `None` if the text is not a
 /// valid puzzle.
 pub fn without_solution(text: &str) -> Option<String> {
-    let scenario = Scenario::parse_without_suggestions(text, ServerNames::default()).ok()?;
+    let scenario = Scenario::parse_without_suggestions(text, Names::default()).ok()?;
     scenario.puzzle.as_ref()?;
-    let public = cut(text, &scenario, ServerNames::default(), PUBLIC_HEADINGS)?;
-    if Scenario::parse_without_suggestions(&public, ServerNames::default()).is_ok() {
+    let public = cut(text, &scenario, Names::default(), PUBLIC_HEADINGS)?;
+    if Scenario::parse_without_suggestions(&public, Names::default()).is_ok() {
         return Some(public);
     }
     // The remaining lines call a client by its label.
     cut(
         text,
         &scenario,
-        ServerNames::default(),
+        Names::default(),
         &[PUBLIC_HEADINGS, &["labels"]].concat(),
     )
 }
@@ -39,7 +39,7 @@ pub fn without_solution(text: &str) -> Option<String> {
 ///
 /// If the puzzle has no names for its servers, it can use these `names`. A text that cannot be parsed, perhaps because
 /// it needs other names, is only cut before its solution.
-pub fn unsolved(text: &str, names: ServerNames) -> Option<String> {
+pub fn unsolved(text: &str, names: Names) -> Option<String> {
     let Ok(scenario) = Scenario::parse_without_suggestions(text, names) else {
         return before_solution(text).map(str::to_owned);
     };
@@ -63,7 +63,7 @@ pub fn before_solution(text: &str) -> Option<&str> {
 }
 
 /// The puzzle up to its task, with only these `headings`.
-fn cut(text: &str, scenario: &Scenario, names: ServerNames, headings: &[&str]) -> Option<String> {
+fn cut(text: &str, scenario: &Scenario, names: Names, headings: &[&str]) -> Option<String> {
     let mut public = public_lines(without_byte_order_mark(text), scenario, names, headings)?;
 
     // A script without a version is retried with each snapshot retention until its solution works. The result has no
@@ -76,7 +76,7 @@ fn cut(text: &str, scenario: &Scenario, names: ServerNames, headings: &[&str]) -
 }
 
 /// Copies the lines that students may see. Each is parsed again, because only the parser knows where a comment begins.
-fn public_lines(text: &str, scenario: &Scenario, names: ServerNames, headings: &[&str]) -> Option<String> {
+fn public_lines(text: &str, scenario: &Scenario, names: Names, headings: &[&str]) -> Option<String> {
     // If nothing follows the task, the text is read to its end.
     let solution_line = line_after_task(scenario).unwrap_or(usize::MAX);
     let (_, task) = scenario.script.iter().flat_map(Block::captions).next()?;

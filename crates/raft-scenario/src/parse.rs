@@ -19,7 +19,7 @@ mod used_keys;
 
 use std::rc::Rc;
 
-use playground_text::{ServerNames, grammar, hints};
+use playground_text::{Names, grammar, hints};
 use raft_sim::ConfigError;
 
 use crate::error::{ParseError, ParseErrorKind};
@@ -46,7 +46,7 @@ impl Scenario {
     ///
     /// The first error, with its position.
     pub fn parse(text: &str) -> Result<Scenario, ParseError> {
-        Scenario::parse_with_names(text, ServerNames::default())
+        Scenario::parse_with_names(text, Names::default())
     }
 
     /// Like [`Scenario::parse`]. If the scenario has no names of its own, its instructions can use these.
@@ -54,7 +54,7 @@ impl Scenario {
     /// # Errors
     ///
     /// The first error, with its position.
-    pub fn parse_with_names(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
+    pub fn parse_with_names(text: &str, names: Names) -> Result<Scenario, ParseError> {
         Scenario::parse_without_suggestions(text, names)
             .map_err(|error| with_conflicting_line(error, without_byte_order_mark(text), names))
     }
@@ -65,7 +65,7 @@ impl Scenario {
     /// # Errors
     ///
     /// The first error, with its position.
-    pub fn parse_without_suggestions(text: &str, names: ServerNames) -> Result<Scenario, ParseError> {
+    pub fn parse_without_suggestions(text: &str, names: Names) -> Result<Scenario, ParseError> {
         let text = without_byte_order_mark(text);
         check_size(text)?;
         let parser = Parser::parse_lines(text, names, lines(text)).map_err(|error| {
@@ -101,7 +101,7 @@ pub(crate) struct Parser {
     /// The indentation that all lines share, in characters. It is ignored.
     margin: usize,
     /// Read in advance, because the header can use the names above the line that declares them.
-    names: ServerNames,
+    names: Names,
     keys: Rc<Keys>,
     warnings: Vec<Warning>,
 }
@@ -115,16 +115,14 @@ impl Parser {
             script: Vec::new(),
             continuation: Continuation::Nothing,
             margin,
-            names: headings
-                .filter_map(declared_names)
-                .fold(ServerNames::default(), ServerNames::or),
+            names: headings.filter_map(declared_names).fold(Names::default(), Names::or),
             keys: Rc::new(used_keys(text)),
             warnings: Vec::new(),
         }
     }
 
     /// Like [`Parser::new`]. If the text has no names of its own, its instructions can use these.
-    pub(crate) fn with_names(text: &str, names: ServerNames) -> Parser {
+    pub(crate) fn with_names(text: &str, names: Names) -> Parser {
         let mut parser = Parser::new(text);
         parser.names = parser.names.or(names);
         parser
@@ -133,7 +131,7 @@ impl Parser {
     /// The parser for a text after it has read these lines, which can differ from the text's own.
     pub(crate) fn parse_lines<'a>(
         text: &str,
-        names: ServerNames,
+        names: Names,
         lines: impl Iterator<Item = &'a str>,
     ) -> Result<Parser, ParseError> {
         let mut parser = Parser::with_names(text, names);
@@ -252,7 +250,7 @@ impl Parser {
 }
 
 /// If a well-worded line was refused because of another line, adds a hint that names that line.
-fn with_conflicting_line(mut error: ParseError, text: &str, names: ServerNames) -> ParseError {
+fn with_conflicting_line(mut error: ParseError, text: &str, names: Names) -> ParseError {
     match (&error.kind, lines(text).nth(error.line - 1)) {
         (ParseErrorKind::Repeated(_), Some(written)) => {
             let above: Vec<&str> = lines(text).take(error.line - 1).collect();

@@ -3,7 +3,7 @@
 //! Command buttons and hyperlinks use such *phrases* without a script around them. A phrase applies at the timeline's
 //! *cursor*, the moment of the history that is currently shown.
 
-use playground_text::{ServerNames, Text, mistakes};
+use playground_text::{Names, Text, mistakes};
 
 use crate::condition::Condition;
 use crate::error::{ParseError, ParseErrorKind};
@@ -27,14 +27,14 @@ use raft_sim::{Command, Timeline};
 pub struct Phrase<'a> {
     pub text: &'a str,
     /// The custom server names that the text can use.
-    pub names: ServerNames,
+    pub names: Names,
 }
 
 impl<'a, T: AsRef<str> + ?Sized> From<&'a T> for Phrase<'a> {
     fn from(text: &'a T) -> Phrase<'a> {
         Phrase {
             text: text.as_ref(),
-            names: ServerNames::default(),
+            names: Names::default(),
         }
     }
 }
@@ -134,7 +134,7 @@ impl Phrase<'_> {
 /// Parses all of `text` as a single line, with the same length limit as in a script.
 fn parse_text<T>(
     text: &str,
-    names: ServerNames,
+    names: Names,
     parse: &impl Fn(&mut Line<'_>) -> Result<T, ParseError>,
 ) -> Result<T, ParseError> {
     if text.len() > SizeLimit::Line.bytes_max() {

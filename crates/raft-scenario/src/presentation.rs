@@ -14,7 +14,7 @@ mod labels;
 mod names;
 mod width;
 
-use playground_text::{ServerNames, Text, grammar};
+use playground_text::{Names, Text, grammar};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::line::{Line, SourceLine};
@@ -28,7 +28,7 @@ pub(crate) use width::check_width;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Presentation {
-    pub names: ServerNames,
+    pub names: Names,
     /// Which parts of the page are shown.
     pub show: Option<PageSetting>,
     /// Which details, such as heartbeats or timers, are drawn.
@@ -163,15 +163,15 @@ impl Presentation {
 }
 
 /// Parses the rest of the line as server names.
-fn expect_names(line: &mut Line<'_>) -> Result<ServerNames, ParseError> {
+fn expect_names(line: &mut Line<'_>) -> Result<Names, ParseError> {
     let start = *line;
     let written = line.rest_before_comment();
     parse_names(written).map_err(|why| start.error(ParseErrorKind::Invalid(why)))
 }
 
 /// The servers' or the clients' names that a line declares, if it does so correctly.
-pub(crate) fn declared_names(written: &str) -> Option<ServerNames> {
+pub(crate) fn declared_names(written: &str) -> Option<Names> {
     let mut presentation = Presentation::default();
     presentation.parse_line(&mut SourceLine::new(1, written).line()).ok()?;
-    Some(presentation.names).filter(|&names| names != ServerNames::default())
+    Some(presentation.names).filter(|&names| names != Names::default())
 }

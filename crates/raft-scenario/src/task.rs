@@ -10,7 +10,7 @@
 //! goals into *stages*, which must be completed in order. All goals in a stage must be met at the same moment. Above,
 //! S2 must first stay down for 100 ms, and only an answer after that counts for the second goal.
 
-use playground_text::{ServerNames, grammar, hints};
+use playground_text::{Names, grammar, hints};
 
 use crate::LocalizedText;
 use crate::allowed::Allowed;
@@ -62,9 +62,9 @@ impl Task {
     /// The first error, with its position.
     pub fn parse(text: &str) -> Result<Task, ParseError> {
         let mut task = Task::default();
-        let declared: Vec<ServerNames> = text.lines().map_while(declared_names).collect();
+        let declared: Vec<Names> = text.lines().map_while(declared_names).collect();
         let header_lines = declared.len();
-        let names = declared.into_iter().fold(ServerNames::default(), ServerNames::or);
+        let names = declared.into_iter().fold(Names::default(), Names::or);
         for (position, written) in text.lines().enumerate().skip(header_lines) {
             let line_number = position + 1;
             let source = SourceLine::new(line_number, written).with_names(names);
@@ -99,7 +99,7 @@ impl Task {
 
     /// Appends a line to `source`. If servers or clients have names, `source` begins by declaring them, so that it
     /// can be parsed without the rest of the scenario.
-    fn add_to_source(&mut self, line: &str, names: ServerNames) {
+    fn add_to_source(&mut self, line: &str, names: Names) {
         if self.source.is_empty() {
             if !names.given().is_empty() {
                 self.source += &format!("names: {}\n", names.given().join(", "));

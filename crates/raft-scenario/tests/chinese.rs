@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use playground_text::{Lang, ServerNames, Text};
+use playground_text::{Lang, Names, Text};
 use raft_scenario::{Failure, Scenario, included};
 
 /// Renders a text in Chinese, and returns it if English has leaked in. Quotations from the script, capitalized words
@@ -102,7 +102,7 @@ fn mutated_scenarios_are_explained_in_chinese() {
     let stride = std::env::var_os("SAMPLED_TESTS").map_or(1, |_| 6);
     for included in included::all().step_by(stride) {
         for text in damaged_copies(included.source, &mut tried) {
-            match Scenario::parse_without_suggestions(&text, ServerNames::default()) {
+            match Scenario::parse_without_suggestions(&text, Names::default()) {
                 Err(error) => {
                     errors += 1;
                     english.extend(english_in(&error.describe()));

@@ -1,7 +1,7 @@
 //! *Homework* is a puzzle without its solution, hints and comments. It must reveal none of them, and must judge every
 //! attempt like the original puzzle.
 
-use playground_text::ServerNames;
+use playground_text::Names;
 use raft_core::Rule;
 use raft_scenario::{FailureKind, Judge, LocalizedText, Play, Scenario, Verdict, included, unsolved, without_solution};
 use raft_sim::{Command, Moment, NodeId};
@@ -214,7 +214,7 @@ fn a_puzzle_without_a_solution_must_end_with_its_task() {
 
 #[test]
 fn an_unsolved_puzzle_keeps_its_help_and_makes_the_same_homework() {
-    let names = ServerNames::default();
+    let names = Names::default();
     for text in puzzles() {
         let shared = unsolved(text, names).unwrap();
         let [scenario, original] = [&*shared, text].map(|text| Scenario::parse(text).unwrap());
@@ -236,7 +236,7 @@ fn a_puzzle_can_name_its_servers_without_its_solution() {
     let task = "标题: 停机\n目标: 东京 is down\n提示: 点一下\nmay: crash\nthen: say: 让它停下。\n";
     let solution = "solution: # SECRET\n+1 ms: crash 东京\n";
     // The names come from the page, or from the script.
-    let names = ServerNames::new(&["东京", "大阪"]);
+    let names = Names::new(&["东京", "大阪"]);
     assert_eq!(unsolved(&format!("{task}{solution}"), names).as_deref(), Some(task));
     let homework = without_solution(&format!("names: 东京, 大阪\n{task}{solution}")).unwrap();
     assert!(Scenario::parse(&homework).is_ok(), "{homework}");
@@ -246,5 +246,5 @@ fn a_puzzle_can_name_its_servers_without_its_solution() {
 fn a_puzzle_that_needs_other_names_still_loses_its_solution() {
     let task = "title: t\ngoal: east is down\nmay: crash\nthen: say: Stop it.\n";
     let text = format!("{task}solution:\n+1 ms: crash east\n");
-    assert_eq!(unsolved(&text, ServerNames::default()).as_deref(), Some(task));
+    assert_eq!(unsolved(&text, Names::default()).as_deref(), Some(task));
 }

@@ -1,6 +1,6 @@
 //! Randomly damaged copies of the built-in scenarios cause no panic. Those that still parse also replay.
 
-use playground_text::ServerNames;
+use playground_text::Names;
 use raft_scenario::Scenario;
 use raft_scenario::included::{Included, all};
 
@@ -86,7 +86,7 @@ fn edited_scenarios_play_and_replay() {
     for included in distinct_scenarios() {
         for _ in 0..10 {
             let text = edit_lines(included.source, &mut random);
-            let Ok(mut scenario) = Scenario::parse_without_suggestions(&text, ServerNames::default()) else {
+            let Ok(mut scenario) = Scenario::parse_without_suggestions(&text, Names::default()) else {
                 continue;
             };
             // An edited script may wait for something that never happens, so give up early.
@@ -105,7 +105,7 @@ fn random_edits_never_panic_and_errors_point_into_the_text() {
     for _ in 0..20 {
         for included in distinct_scenarios() {
             let text = edit(included.source, &mut random);
-            if let Err(error) = Scenario::parse_without_suggestions(&text, ServerNames::default()) {
+            if let Err(error) = Scenario::parse_without_suggestions(&text, Names::default()) {
                 let line = text.lines().nth(error.line - 1).unwrap_or_default();
                 assert!(error.column <= line.chars().count() + 1, "{error}\n{line}");
             }

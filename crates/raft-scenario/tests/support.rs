@@ -1,6 +1,6 @@
 //! Helpers that several test files share.
 
-use playground_text::ServerNames;
+use playground_text::Names;
 use raft_scenario::{Play, Scenario};
 use raft_sim::Timeline;
 
@@ -9,7 +9,7 @@ pub(crate) const HEAD: &str = "title: t\n标题：题\ntext: t\n说明：文\n";
 
 /// The error for a scenario that continues [`HEAD`] with these lines, or "no error".
 pub(crate) fn parse_error(rest: &str) -> String {
-    let scenario = Scenario::parse_without_suggestions(&format!("{HEAD}{rest}"), ServerNames::default());
+    let scenario = Scenario::parse_without_suggestions(&format!("{HEAD}{rest}"), Names::default());
     let Err(mut error) = scenario else {
         return "no error".to_string();
     };

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use playground_text::ServerNames;
+use playground_text::Names;
 use raft_scenario::{FailureKind, Scenario};
 
 const TABLE: &str = include_str!("verdicts.txt");
@@ -40,7 +40,7 @@ fn no_verdict_has_changed() {
 fn cells(conditions: &[String], histories: &[String]) -> Vec<String> {
     let is_valid = |condition: &&String| {
         let script = format!("{HEADER}{}\nthen: expect {condition}", histories[0]);
-        Scenario::parse_without_suggestions(&script, ServerNames::default()).is_ok()
+        Scenario::parse_without_suggestions(&script, Names::default()).is_ok()
     };
     let valid: Vec<&String> = conditions.iter().filter(is_valid).collect();
     let by_history: Vec<Vec<char>> = histories.iter().map(|history| verdicts(&valid, history)).collect();

@@ -58,7 +58,7 @@ use std::rc::Rc;
 use playground_session::layout::Frame;
 use playground_session::model::Scene;
 use playground_session::session::{Action, Player, Session};
-use playground_text::{Locale, ServerNames};
+use playground_text::{Locale, Names};
 use web_sys::Element;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -134,7 +134,7 @@ pub(crate) struct App {
     // How the page presents it.
     ui: Ui,
     /// The `names` attribute. The script sets it between messages, so that its next call can use the names.
-    pub(crate) names: Cell<ServerNames>,
+    pub(crate) names: Cell<Names>,
     appearance: Appearance,
     panels: Panels,
     /// The invitation on screen.

@@ -13,10 +13,11 @@ use yew::prelude::*;
 const LABEL_EMS: [f64; 6] = [3.0, 5.0, 7.0, 8.0, 10.0, 14.0];
 /// A write is *long* if it is wider than this. The style sheets can then no longer narrow its column.
 const SHORT_EMS_MAX: f64 = 5.0;
-/// The most that a write can take in a narrow table, in one beside the ring, and in one that is the main picture.
-const NARROW_EMS: f64 = 8.0;
-const USUAL_EMS: f64 = 10.0;
-const ROOMY_EMS: f64 = 14.0;
+/// The width for long writes, whose keys go on a second line if necessary. That is enough for ten digits in a narrow
+/// table. A wider table also makes room for somewhat longer values.
+const NARROW_EMS: f64 = 7.0;
+const USUAL_EMS: f64 = 8.0;
+const LONG_VALUE_EMS: f64 = 10.0;
 /// The width of an entry's second line, which is smaller and not bold, relative to the same text in the first.
 const SMALL_SHARE: f64 = 0.85;
 /// Only this many labels at the end of each log count toward the column width.
@@ -33,13 +34,7 @@ pub(super) struct ColumnLabels {
 
 impl ColumnLabels {
     /// `indexes` are the rendered columns.
-    pub(super) fn new(
-        logs: &[LogRow],
-        indexes: &[u64],
-        is_narrow: bool,
-        is_main: bool,
-        locale: Locale,
-    ) -> ColumnLabels {
+    pub(super) fn new(logs: &[LogRow], indexes: &[u64], is_narrow: bool, locale: Locale) -> ColumnLabels {
         let entries = || logs.iter().flat_map(|row| row.entries.latest(LABELS_MEASURED));
         let (mut all_ems, mut write_ems, mut value_ems) = (0.0_f64, 0.0_f64, 0.0_f64);
         for entry in entries() {
@@ -57,8 +52,8 @@ impl ColumnLabels {
             all_ems.max(write_ems)
         } else if is_narrow {
             write_ems.min(NARROW_EMS)
-        } else if is_main || value_ems > USUAL_EMS {
-            write_ems.min(ROOMY_EMS)
+        } else if value_ems > USUAL_EMS {
+            LONG_VALUE_EMS
         } else {
             write_ems.min(USUAL_EMS)
         };

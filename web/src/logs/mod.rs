@@ -74,13 +74,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let Props { logs, servers, ui, .. } = props;
     let (indexes, hidden_columns): (Vec<u64>, Vec<u64>) =
         (props.columns.from..=props.columns.to).partition(|&index| !props.omissions.hides_column(logs, index));
-    let labels = Rc::new(ColumnLabels::new(
-        logs,
-        &indexes,
-        props.is_narrow,
-        props.shows_comparisons,
-        ui.locale,
-    ));
+    let labels = Rc::new(ColumnLabels::new(logs, &indexes, props.is_narrow, ui.locale));
     let rows = logs
         .iter()
         .zip(servers.iter())

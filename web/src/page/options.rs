@@ -8,7 +8,7 @@ use js_sys::Reflect;
 use playground_session::model::{Highlight, Layers, PartSet, Presentation};
 use playground_session::session::{Config, OPTIONS, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, read_options};
 use playground_session::view::{self};
-use playground_text::{Lang, ServerNames, Text, problems};
+use playground_text::{Lang, Names, Text, problems};
 use wasm_bindgen::JsValue;
 
 pub(crate) use playground_session::session::{parse_nodes, parse_seed, parse_writes};
@@ -151,7 +151,7 @@ pub(crate) fn parse_override<T>(text: &str, parse: fn(&str) -> Result<T, Text>) 
     parse(text).map(Some)
 }
 
-pub(crate) fn parse_names(text: &str) -> Result<ServerNames, Text> {
+pub(crate) fn parse_names(text: &str) -> Result<Names, Text> {
     view::parse_names(text).map_err(problems::bad_names)
 }
 

@@ -126,8 +126,8 @@ pub(super) fn logs(page: &Page) -> Part {
 /// Whether the log table has an empty column after the last entry, for nextIndex to point at.
 ///
 /// The column is normally reserved whenever nextIndex is shown. Tight layouts add it only while nextIndex points
-/// there: a figure with captions, which must match its image, an example's logs, which must all be in view, and
-/// long writes, of which only a few fit.
+/// there: a figure with captions, which must match its image, and an example's logs, which must all be in view.
+/// So few long writes fit that the column is never worth one of them.
 fn needs_spare_column(page: &Page, layers: Layers) -> bool {
     let rows = || page.scene.logs.iter();
     let last_index = rows().map(LogRow::last_index).max().unwrap_or(0);
@@ -136,10 +136,9 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
         .any(|lag| lag.first_next_index.unwrap_or(lag.next_index) > last_index);
     let is_tight = page.is_captioned_figure()
         || page.appearance.has_logs_on_stage(page.scene)
-        || page.scene.cluster.shows_only_terms
-        || logs::label::has_long_writes(&page.scene.logs);
+        || page.scene.cluster.shows_only_terms;
     let has_next_index = layers.has(Layer::Progress) && !page.appearance.omissions.hides_pointer(PointerKind::Next);
-    has_next_index && (points_past_end || !is_tight)
+    has_next_index && (points_past_end || !is_tight) && !logs::label::has_long_writes(&page.scene.logs)
 }
 
 /// Whether the table's headings and state machines give way to the entries: on a phone, and beside the ring if the

@@ -66,7 +66,10 @@ impl Labels {
         let change = Parts::of(label).shortest_change;
         let numbered = |text: &str| self.numbered(text, label);
         let other_changes = self.others(label).map(|other| other.shortest_change);
+        // A read's label is a key.
+        let read = self.others(label).find(|other| other.key == label);
         self.fit_with_whole_value(label, &fits)
+            .or_else(|| self.fit_key(read?.whole, &fits))
             .or_else(|| Some(numbered(change)).filter(|form| fits(form)))
             .or_else(|| cut(change, other_changes, &fits, |form| self.is_telling(form, label)))
             .or_else(|| cut(change, [], |part| fits(&numbered(part)), |_| true).map(|part| numbered(&part)))
@@ -218,6 +221,13 @@ mod tests {
             fitted(&["/services/web/enabled=on", "/services/api/enabled=on"], 9),
             ["…web/…=on", "…api/…=on"]
         );
+    }
+
+    #[test]
+    fn a_read_keeps_the_part_that_tells_its_key_from_the_others() {
+        let labels = Labels::from_iter(["/web/replicas/max=3".into(), "/api/replicas/max=5".into()]);
+        let fitted = labels.fit("/web/replicas/max", |text| text.chars().count() <= 13);
+        assert_eq!(fitted, "/web/r…as/max");
     }
 
     #[test]

@@ -9,7 +9,7 @@ use raft_scenario::is_quotable;
 
 use crate::Action;
 
-const KEY_CHARS_MAX: usize = 16;
+const KEY_CHARS_MAX: usize = 64;
 const VALUE_CHARS_MAX: usize = 40;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

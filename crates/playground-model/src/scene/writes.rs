@@ -10,7 +10,7 @@ impl Scene {
         let scripted = self.cast().into_iter().flat_map(|cast| &cast.writes);
         let entries = self.shown_entries().filter(|entry| entry.is_write());
         let requests = self.cargoes().filter_map(|cargo| match cargo {
-            Cargo::Write(label) => Some(&**label),
+            Cargo::Write(label, _) => Some(&**label),
             Cargo::Answer(answer) => answer.write(),
             _ => None,
         });

@@ -3,7 +3,7 @@
 //! The log table has a *row* for each server and a *column* for each index. A *pointer* marks an index below a row,
 //! such as the leader's nextIndex for that server.
 
-use playground_text::{ServerNames, Text, problems};
+use playground_text::{Names, Text, problems};
 use raft_sim::Config;
 use serde::{Deserialize, Serialize};
 
@@ -31,7 +31,7 @@ pub struct Omissions {
 
 impl Omissions {
     /// Parses a list such as `S4, no-ops, retries, S1 <-> S2`.
-    pub fn parse(text: &str, names: ServerNames, servers_max: u64) -> Result<Omissions, Text> {
+    pub fn parse(text: &str, names: Names, servers_max: u64) -> Result<Omissions, Text> {
         let mut omissions = Omissions::default();
         let parse_server = |word: &str| parse_lifeline(word.trim(), names.given(), servers_max)?.server();
         for item in text.split_terminator([',', '，', '、']).map(str::trim) {

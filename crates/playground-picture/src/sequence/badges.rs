@@ -26,7 +26,7 @@ use crate::shape::{self, Pen, Shape};
 pub(super) const FONT: Font = Font::regular(12.0);
 /// The space between the text and the box's left or right edge.
 pub(super) const PADDING: f64 = 6.0;
-const LINES_MAX: usize = 4;
+const LINES_MAX: usize = 6;
 const CORNER_RADIUS: f64 = 6.0;
 /// A badge grows to keep a long word on one line, but only up to this width.
 const WORD_WIDTH_MAX: f64 = 200.0;

@@ -8,6 +8,7 @@
 //! lifelines that shows a partition. The *window* is the visible height of a diagram that scrolls. Lengths are in
 //! pixels, and y grows downward.
 
+use playground_model::label::Labels;
 use playground_model::sequence::{Stamp, Standing};
 use playground_model::states::States;
 use playground_model::{Actor, Layer};
@@ -288,9 +289,17 @@ pub(super) fn text_block(lines: &[String], center: Point, font: Font, color: Sha
     lines.iter().enumerate().map(label).collect()
 }
 
-/// Breaks a text into at most this many lines. The last one is shortened if that is not enough.
+/// Breaks a text into at most this many lines. If that is not enough, its longest write is shortened, or else the last
+/// line.
 pub(super) fn wrap_lines(text: &str, font: Font, width: f64, lines_max: usize) -> Vec<String> {
     let mut lines = font.wrapped(text, width);
+    let writes = text.split(' ').filter(|word| word.contains('='));
+    if lines.len() > lines_max
+        && let Some(write) = writes.max_by_key(|write| write.len())
+    {
+        let lines_with = |label: &str| font.wrapped(&text.replacen(write, label, 1), width);
+        lines = lines_with(&Labels::default().fit(write, |label| lines_with(label).len() <= lines_max));
+    }
     if lines.len() > lines_max {
         let rest = lines.split_off(lines_max - 1).join(" ");
         lines.push(font.shortened(&rest, width));

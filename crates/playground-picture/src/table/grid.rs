@@ -21,6 +21,8 @@ pub(super) const COLUMN_MAX: f64 = 176.0;
 const ROOMY_COLUMN: f64 = 64.0;
 /// If the logs don't fit with their whole labels, the columns shrink as far as this.
 const SHORTENED_COLUMN: f64 = 110.0;
+/// A long write takes no more than this, unless all columns fit anyway.
+const WRITE_COLUMN: f64 = 92.0;
 /// Enough for a value of ten digits.
 const VALUE_COLUMN: f64 = 78.0;
 /// The least and the greatest width of a column that shows only terms.
@@ -116,7 +118,14 @@ impl Picture {
             let latest = (log.first_index..=log.last_index()).rev().take(MEASURED_ENTRIES);
             for entry in latest.filter_map(|index| entry_view(log, index)) {
                 let (chip_width, _) = self.table_chip(scene, &entry, &Labels::default(), f64::INFINITY).size();
-                width = width.max(chip_width + GAP + LABEL_PADDING);
+                let needed = chip_width + GAP + LABEL_PADDING;
+                // A write's key can go below its value.
+                let limit = if entry.is_write() {
+                    WRITE_COLUMN.max(width_to_fit_all)
+                } else {
+                    needed
+                };
+                width = width.max(needed.min(limit));
             }
         }
         width.min(width_max)

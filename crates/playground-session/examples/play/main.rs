@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Arg, ArgAction, Command, value_parser};
-use playground_text::{Lang, Locale, ServerNames, problems};
+use playground_text::{Lang, Locale, Names, problems};
 use raft_scenario::{Attempts, Audience, Findings, Play, Puzzle, Scenario, SizeLimit};
 
 /// The usual address of `cargo xtask serve`.
@@ -167,14 +167,14 @@ fn load_scenario(options: &Options) -> Result<LoadedScenario, String> {
 }
 
 /// The servers' names in a script that does not parse, provided that its `names:` line does.
-fn declared_names(text: &str) -> ServerNames {
+fn declared_names(text: &str) -> Names {
     let is_names = |line: &&str| {
         line.split([':', '：'])
             .next()
             .is_some_and(|heading| heading.trim().eq_ignore_ascii_case("names"))
     };
     let line = text.lines().map(str::trim).find(is_names).unwrap_or_default();
-    let header = Scenario::parse_without_suggestions(&format!("title: t\n{line}\nat 0 ms"), ServerNames::default());
+    let header = Scenario::parse_without_suggestions(&format!("title: t\n{line}\nat 0 ms"), Names::default());
     header.map(|header| header.presentation.names).unwrap_or_default()
 }
 

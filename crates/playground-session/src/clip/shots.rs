@@ -14,7 +14,7 @@ use playground_model::prose::{self, Span};
 use playground_model::trace::TraceViolation;
 use playground_model::{Layers, Scene, Story, StoryKind};
 use playground_picture::{Picture, Still};
-use playground_text::{Locale, ServerNames, share as words};
+use playground_text::{Locale, Names, share as words};
 
 use super::{Clip, Range};
 use crate::session::Position;
@@ -46,7 +46,7 @@ pub(super) struct Shot {
 }
 
 impl Shot {
-    pub(super) fn of_stop(nth: usize, stop: &Stop, names: ServerNames) -> Shot {
+    pub(super) fn of_stop(nth: usize, stop: &Stop, names: Names) -> Shot {
         Shot {
             at_us: stop.us,
             pose: Position {

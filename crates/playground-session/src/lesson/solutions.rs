@@ -3,7 +3,7 @@
 //!
 //! Throughout, `names` are the page's names for the servers, which a script can use without declaring them.
 
-use playground_text::ServerNames;
+use playground_text::Names;
 use raft_scenario::{before_solution, unsolved};
 use raft_sim::{example_name, example_text};
 
@@ -12,7 +12,7 @@ use super::{Lesson, LinkTarget, Moment};
 
 /// A link's fragment, or just its `&lesson=…` suffix, without the solution of any custom puzzle. An attempt keeps its
 /// moves, and a step of the solution becomes the puzzle's start.
-pub fn without_scripted_solutions(fragment: &str, names: ServerNames) -> String {
+pub fn without_scripted_solutions(fragment: &str, names: Names) -> String {
     let (target, fields) = split_fields(fragment);
     let target = unsolved_target(target, names).unwrap_or_else(|| target.to_owned());
     match (field_in(fields, FIELD), Lesson::in_link(fields)) {
@@ -24,7 +24,7 @@ pub fn without_scripted_solutions(fragment: &str, names: ServerNames) -> String 
 }
 
 /// Works on the text, because the page's links can have fields that a [`LinkTarget`] does not allow.
-fn unsolved_target(target: &str, names: ServerNames) -> Option<String> {
+fn unsolved_target(target: &str, names: Names) -> Option<String> {
     let (kind, address) = target.split_once('=')?;
     let (id, place) = address.split_at(address.find('&').unwrap_or(address.len()));
     let moves = if kind == "puzzle" { place } else { "" };
@@ -32,7 +32,7 @@ fn unsolved_target(target: &str, names: ServerNames) -> Option<String> {
 }
 
 /// The ID of a custom puzzle without its solution. `None` if there is no solution to leave out.
-fn unsolved_id(id: &str, names: ServerNames) -> Option<String> {
+fn unsolved_id(id: &str, names: Names) -> Option<String> {
     Some(example_name(&unsolved(&example_text(id)?, names)?))
 }
 
@@ -45,7 +45,7 @@ impl Lesson {
 
     /// The same lesson without the solution of any custom puzzle, as in [`without_scripted_solutions`].
     #[must_use]
-    pub fn without_scripted_solutions(&self, names: ServerNames) -> Lesson {
+    pub fn without_scripted_solutions(&self, names: Names) -> Lesson {
         let mut lesson = self.clone();
         for moment in &mut lesson.moments {
             let Some(id) = moment.target.example().and_then(|(id, _)| unsolved_id(id, names)) else {

@@ -17,6 +17,7 @@ use playground_model::{
 use raft_trace_check::{EntryId, Role as TracedRole, Server, ServerId, State};
 
 use super::PreparedRun;
+use super::logs::entry_label;
 use super::overview::{Note, NoteKind};
 use super::ring::{authority, can_answer, electorate, leaders};
 
@@ -65,7 +66,7 @@ pub(super) fn entry_view(run: &PreparedRun, id: EntryId, state: EntryState) -> E
     let entry = run.history.entry(id);
     EntryView {
         term: entry.term.unwrap_or(0),
-        label: (&*entry.value).into(),
+        label: entry_label(entry),
         change: None,
         state,
         differs: false,

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_model::{LogEntries, LogEntry, LogRow, RecordedLog};
 use playground_text::Arg;
-use raft_trace_check::{EntryId, History, Log, Server, State};
+use raft_trace_check::{Entry, EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::authority;
@@ -74,6 +74,19 @@ impl SharedLogs {
     }
 }
 
+/// An entry's label, which is empty if the trace does not report the entry's content. Labels are measured in every
+/// frame, so a huge value loses its middle. The tooltip shows all of it.
+pub(super) fn entry_label(entry: &Entry) -> Rc<str> {
+    const END_BYTES: usize = 128;
+    let value = &*entry.value;
+    if value.len() <= 2 * END_BYTES {
+        return value.into();
+    }
+    let start = &value[..value.floor_char_boundary(END_BYTES)];
+    let end = &value[value.ceil_char_boundary(value.len() - END_BYTES)..];
+    format!("{start}…{end}").into()
+}
+
 /// The indexes at which the leader has a different entry, among the last [`COMPARED_ENTRIES`] that both logs have.
 fn differing_indexes(run: &PreparedRun, log: &Log, leader: &Log) -> Rc<[u64]> {
     let last = log.last_index().min(leader.last_index());
@@ -96,7 +109,7 @@ impl RecordedLog for TraceEntries {
         Some(LogEntry {
             change: None,
             term: entry.term.unwrap_or(0),
-            label: Rc::from(&*entry.value),
+            label: entry_label(entry),
             committed: index <= self.commit,
             durable: true,
             is_copy: false,

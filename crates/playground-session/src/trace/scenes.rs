@@ -10,7 +10,7 @@ use std::rc::Rc;
 use playground_model::situation::Situation;
 use playground_model::trace::{OpenTrace, TraceHandle};
 use playground_model::{Actor, Scene, Selection, Story};
-use playground_text::{ServerNames, trace as words};
+use playground_text::{Names, trace as words};
 use playground_view::shared::{shared, shared_rc};
 use raft_trace_check::describe;
 
@@ -117,7 +117,7 @@ impl Viewer {
         let skipped_lines = self.skipped.iter().map(|skipped| skipped.count).sum();
         let trace = OpenTrace {
             name: self.name.clone(),
-            names: ServerNames::new(&run.names),
+            names: Names::new(&run.names),
             summary: describe::summary(&run.history),
             runs: runs.collect(),
             run: self.run_index,

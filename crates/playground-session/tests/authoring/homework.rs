@@ -11,7 +11,7 @@ use playground_session::lesson::{
 };
 use playground_session::session::Action;
 use playground_session::view::{library, without_solution};
-use playground_text::{Lang, ServerNames};
+use playground_text::{Lang, Names};
 use raft_sim::{example_name, example_text};
 
 use super::{attempt, next_in_line, open, played};
@@ -97,7 +97,7 @@ fn id_with_secrets() -> String {
 }
 
 fn shared(fragment: &str) -> String {
-    without_scripted_solutions(fragment, ServerNames::default())
+    without_scripted_solutions(fragment, Names::default())
 }
 
 #[test]

@@ -138,7 +138,7 @@ fn shows_event(line: &Text, scenes: &[Rc<Scene>]) -> bool {
             let [before, after] = [first, last].map(|scene| (server(scene, id).term, server(scene, id).voted_for));
             before != after && after.1.map(Actor::Server) == whom.first().copied()
         }),
-        "writes" => sends(|message| matches!(message.cargo, Cargo::Write(_))),
+        "writes" => sends(|message| matches!(message.cargo, Cargo::Write(..))),
         "reads" | "reads_locally" => sends(|message| matches!(message.cargo, Cargo::Read(..))),
         "checks_leadership" => sends(|message| message.cargo == Cargo::LeadershipCheck),
         "denies_old_log" => {

@@ -16,7 +16,7 @@ fn draft(key: &str, value: &str) -> RequestDraft {
 
 #[test]
 fn a_wrong_input_names_its_field() {
-    for key in ["", " ", "x=1", "“x”", &"键".repeat(17)] {
+    for key in ["", " ", "x=1", "“x”", &"键".repeat(65)] {
         assert_eq!(draft(key, "1").write(), Err(Field::Key), "{key}");
         assert_eq!(draft(key, "1").read(true), Err(Field::Key), "{key}");
     }

@@ -6,7 +6,7 @@
 use std::fs;
 use std::path::Path;
 
-use playground_text::{Lang, ServerNames};
+use playground_text::{Lang, Names};
 
 use super::ADVICE;
 use crate::parse::{Parser, lines};
@@ -71,7 +71,7 @@ fn fill_placeholders(wording: &str, sample: &str) -> String {
 fn is_accepted(wording: &str) -> bool {
     LINE_TEMPLATES.iter().any(|template| {
         let text = template.replace('_', wording);
-        Parser::parse_lines(&text, ServerNames::default(), lines(&text)).is_ok()
+        Parser::parse_lines(&text, Names::default(), lines(&text)).is_ok()
     })
 }
 

@@ -127,7 +127,13 @@ impl<'a> Line<'a> {
     /// Whether the cursor is in a key and a value that need quotation marks for their signs, as "x=a,b" does.
     pub(super) fn is_at_unquoted_signs(&self) -> bool {
         let (previous, current) = self.words_between_spaces();
-        let current = current.trim_end_matches([',', ';', ':', '.']);
+        // A sign at the end usually belongs to the script, but not if it is doubled or the instruction goes on.
+        let is_in_sentence = self.rest().starts_with('.') && self.rest().trim_end().len() > 1;
+        let current = if is_in_sentence || current.ends_with("::") {
+            current
+        } else {
+            current.trim_end_matches([',', ';', ':', '.'])
+        };
         let is_mistake_of_another_kind = current.contains('"') || current.starts_with(['(', '\'', '‘']);
         match current.split_once('=') {
             _ if is_mistake_of_another_kind => false,

@@ -4,7 +4,7 @@
 //! given name that already means something in a script, like "Leader", is only displayed. The same goes for a client,
 //! whose given name is its label.
 
-use playground_text::{ServerNames, grammar, mistakes};
+use playground_text::{Names, grammar, mistakes};
 use raft_core::session::ClientId;
 use raft_core::{Index, NodeId, Term};
 
@@ -45,7 +45,7 @@ impl<'a> Line<'a> {
         Ok(servers)
     }
 
-    pub(crate) fn names(&self) -> ServerNames {
+    pub(crate) fn names(&self) -> Names {
         self.source.names
     }
 

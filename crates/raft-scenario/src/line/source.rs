@@ -8,7 +8,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use playground_text::{ServerNames, Text, hints};
+use playground_text::{Names, Text, hints};
 
 use super::verbs::Inflection;
 use super::{Line, Offer};
@@ -26,7 +26,7 @@ pub(crate) const PROBE: &str = "\0:";
 pub(crate) struct SourceLine<'a> {
     pub(super) number: usize,
     pub(super) written: &'a str,
-    pub(super) names: ServerNames,
+    pub(super) names: Names,
     pub(super) keys: Rc<Keys>,
     /// The same line with ASCII characters instead of their typographic variants. Both versions have the same number of
     /// characters.
@@ -62,7 +62,7 @@ impl<'a> SourceLine<'a> {
         SourceLine {
             number,
             written,
-            names: ServerNames::default(),
+            names: Names::default(),
             keys: Rc::default(),
             end: ascii.trim_end().len(),
             ascii,
@@ -77,7 +77,7 @@ impl<'a> SourceLine<'a> {
     }
 
     /// Lets the line refer to servers by these names too.
-    pub(crate) fn with_names(self, names: ServerNames) -> SourceLine<'a> {
+    pub(crate) fn with_names(self, names: Names) -> SourceLine<'a> {
         SourceLine { names, ..self }
     }
 

@@ -1,6 +1,6 @@
 //! Finds the line to change if Raft could not have produced the given logs, terms and votes.
 
-use playground_text::{ServerNames, Text, hints};
+use playground_text::{Names, Text, hints};
 use raft_sim::Config;
 
 use super::lines;
@@ -12,7 +12,7 @@ use crate::line::SourceLine;
 const DISK_LINES_MAX: usize = 3 * Config::SERVERS_MAX as usize;
 
 /// A hint that names a log, term or vote without which the scenario is valid.
-pub(super) fn conflicting_line(text: &str, names: ServerNames) -> Option<Text> {
+pub(super) fn conflicting_line(text: &str, names: Names) -> Option<Text> {
     let script: Vec<&str> = lines(text).collect();
     let is_disk_line = |&index: &usize| DiskLines::is_disk_line(SourceLine::new(1, script[index]).line());
     let index = (0..script.len())

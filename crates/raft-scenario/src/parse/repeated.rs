@@ -1,7 +1,7 @@
 //! Says how to resolve a heading or a setting that appears twice. The fix involves both lines, so no replacement for
 //! the second line alone would be valid.
 
-use playground_text::{ServerNames, Text, hints};
+use playground_text::{Names, Text, hints};
 
 use crate::error::{ParseError, ParseErrorKind};
 use crate::head::{Continuation, Head};
@@ -23,7 +23,7 @@ const LIST_HEADINGS: &[&str] = &[
 
 /// The hint for the line `later`, which repeats one of the lines `above` it. Returns `None` if `later` is too long to
 /// quote, or if it is not a header line.
-pub(super) fn hint(above: &[&str], later: &str, names: ServerNames) -> Option<Text> {
+pub(super) fn hint(above: &[&str], later: &str, names: Names) -> Option<Text> {
     if later.chars().count() > QUOTED_CHARS_MAX {
         return None;
     }
@@ -45,7 +45,7 @@ pub(super) fn hint(above: &[&str], later: &str, names: ServerNames) -> Option<Te
 }
 
 /// Parses these lines as if the header had no others.
-fn parse_header(lines: &[&str], names: ServerNames) -> Result<(), ParseError> {
+fn parse_header(lines: &[&str], names: Names) -> Result<(), ParseError> {
     let mut head = Head::default();
     for written in lines {
         let source = SourceLine::new(1, written).with_names(names).without_hints();

@@ -2,7 +2,7 @@
 //!
 //! Instructions can use these names, so a name must not contain the script's punctuation or stand for another server.
 
-use playground_text::{ServerNames, Text, mistakes};
+use playground_text::{Names, Text, mistakes};
 use raft_sim::Config;
 
 use super::width::check_width;
@@ -41,7 +41,7 @@ const RESERVED: [&str; 16] = [
 ///
 /// If there are too many names, or if a name is empty, too long or repeated, contains the script's punctuation, or
 /// could be mistaken for a client or another server.
-pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
+pub fn parse_names(text: &str) -> Result<Names, Text> {
     let names: Vec<String> = text.trim().split_terminator(COMMAS).map(collapse_whitespace).collect();
     if names.len() as u64 > Config::SERVERS_MAX {
         return Err(mistakes::too_many_names(Config::SERVERS_MAX));
@@ -49,7 +49,7 @@ pub fn parse_names(text: &str) -> Result<ServerNames, Text> {
     for (index, name) in names.iter().enumerate() {
         check_name(name, &names[..index])?;
     }
-    Ok(ServerNames::new(&names))
+    Ok(Names::new(&names))
 }
 
 fn collapse_whitespace(name: &str) -> String {
@@ -107,7 +107,7 @@ fn is_role(mut name: Line<'_>) -> bool {
     }
 }
 
-fn client_named(name: &str, names: ServerNames) -> Option<u64> {
+fn client_named(name: &str, names: Names) -> Option<u64> {
     let source = SourceLine::new(1, name).with_names(names);
     let (client, len) = source.line().given_client_name()?;
     (len == in_ascii(name).len()).then_some(client.0)
@@ -115,7 +115,7 @@ fn client_named(name: &str, names: ServerNames) -> Option<u64> {
 
 /// Spells the names in a list as they were declared: "ALICE" becomes "Alice" after "names: Alice". A client's name
 /// becomes its number, as in "c1".
-pub(super) fn with_declared_spelling(list: &str, names: ServerNames) -> String {
+pub(super) fn with_declared_spelling(list: &str, names: Names) -> String {
     let mut respelled = String::new();
     for item in list.split_inclusive(COMMAS) {
         let written = item.trim_end_matches(COMMAS).trim();

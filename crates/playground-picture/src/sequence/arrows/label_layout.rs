@@ -12,7 +12,7 @@ use crate::shape::Shape;
 
 const MEDIUM_FONT: Font = Font::regular(12.0);
 /// A wrapped label has at most this many lines for its name, and as many for its detail.
-const WRAPPED_LINES_MAX: usize = 3;
+const WRAPPED_LINES_MAX: usize = 6;
 /// Fields that need more than the preferred number of lines use the arrow's whole length.
 const FIELD_LINES_PREFERRED: usize = 2;
 const FIELD_LINES_MAX: usize = 5;

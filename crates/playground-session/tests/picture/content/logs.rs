@@ -8,7 +8,7 @@ use playground_session::model::Highlight;
 use playground_session::picture::svg::Colors;
 use playground_session::picture::{Arrangement, Still};
 use playground_session::session::Session;
-use playground_text::{Lang, ServerNames};
+use playground_text::{Lang, Names};
 
 use super::{after_start, assert_says, picture};
 use crate::picture::{draw, session_at, still, words};
@@ -16,7 +16,7 @@ use crate::picture::{draw, session_at, still, words};
 /// The options for a picture that highlights these targets, such as `S1 index 2`.
 fn highlighting(targets: &str) -> Still {
     Still {
-        highlight: Highlight::parse(targets, ServerNames::default()).unwrap(),
+        highlight: Highlight::parse(targets, Names::default()).unwrap(),
         ..still(Still::SIZE, Lang::En)
     }
 }

@@ -2,9 +2,10 @@
 
 mod stories;
 
+use playground_session::clip::{Clip, Look};
 use playground_session::layout::{Font, Rect};
 use playground_session::model::label::Labels;
-use playground_session::model::{AnswerView, Cargo, EntryView, Layers, Scene};
+use playground_session::model::{AnswerView, Cargo, EntryView, Layers, LogEntry, Scene};
 use playground_session::picture::poster::RingHeights;
 use playground_session::picture::{Arrangement, Clock, Glyph, Mark, Picture, Still};
 use playground_session::session::{Action, Session};
@@ -30,7 +31,7 @@ fn value_of(label: &str) -> &str {
 
 /// Whether a text has this value, and not merely as a part of another.
 fn has_value(text: &str, value: &str) -> bool {
-    text.split([' ', '=', '→']).any(|word| word == value)
+    text.split([' ', '\u{a0}', '=', '→']).any(|word| word == value)
 }
 
 /// The lines of each entry in a server's tray, from left to right.
@@ -106,15 +107,19 @@ fn problems_in_ring(session: &mut Session, size: (f64, f64), lang: Lang) -> Vec<
     }
 
     for client in &scene.activity.clients {
+        let card = texts_in(&marks, picture.ring.client(client.id).unwrap()).join(" ");
+        let says_waiting = ["wait", "等待", "refused", "拒绝"]
+            .iter()
+            .any(|word| card.contains(word));
+        if client.call.is_some() && !says_waiting {
+            problems.push(format!("C{} is waiting, but says “{card}”", client.id));
+        }
         let (Some(AnswerView::Written(write)), None) = (&client.answer, &client.call) else {
             continue;
         };
-        let card = texts_in(&marks, picture.ring.client(client.id).unwrap()).join(" ");
         let outcome = texts::written("").text(lang);
         let value = value_of(write);
-        if !card.contains(outcome.trim())
-            || (is_within_digits(value, 10) && !has_value(&card.replace(outcome.trim(), ""), value))
-        {
+        if !card.contains(outcome.trim()) || (is_within_digits(value, 10) && !has_value(&card, value)) {
             problems.push(format!("C{} says “{card}” about {write}", client.id));
         }
     }
@@ -133,7 +138,7 @@ fn problems_in_flight(session: &mut Session, size: (f64, f64)) -> Vec<String> {
     let mut problems = Vec::new();
     for message in scene.in_flight() {
         let label = match &message.cargo {
-            Cargo::Write(label) => label,
+            Cargo::Write(label, _) => label,
             Cargo::Entry(_, entry) if entry.is_write() => &entry.label,
             _ => continue,
         };
@@ -161,7 +166,7 @@ fn problems_in_table(session: &mut Session, width: f64) -> Vec<String> {
     let shown = words(&draw(session, &table));
     let scene = session.scene();
     let longest = scene.logs.iter().max_by_key(|log| log.last_index()).unwrap();
-    let latest = longest.entries.last().and_then(|entry| entry.write_label());
+    let latest = longest.entries.last().and_then(LogEntry::write_label);
     let is_missing =
         |value: &&str| is_within_digits(value, 10) && !shown.iter().any(|word| has_value(&word.text, value));
     let missing = latest.as_deref().map(value_of).filter(is_missing);
@@ -210,13 +215,13 @@ fn check_stories(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn values_are_whole_in_a_few_stories() {
-    check_stories(0..2);
+    check_stories(0..4);
 }
 
 #[test]
 #[ignore = "slow"]
 fn values_are_whole_in_many_stories() {
-    check_stories(2..150);
+    check_stories(4..150);
 }
 
 #[test]
@@ -284,4 +289,23 @@ fn a_conditional_write_says_whether_it_had_an_effect() {
         [["blue", "if unset"], ["green", "no effect"]]
     );
     assert!(texts.contains(&"green not written".to_owned()), "{texts:?}");
+}
+
+#[test]
+fn a_sequence_diagram_has_the_values_of_long_writes() {
+    let key = "/registry/leases/kube-system/kube-controller-manager";
+    let script = format!(
+        "version: 2\ntitle: Leases\nservers: 3\nleader: S1\nshow: sequence\n\
+         at 0 ms: write {key}=control-plane-1\n+100 ms: write {key}=control-plane-2\n+100 ms: say: Done."
+    );
+    let mut session = session_at_stop(example(&script).unwrap(), 0);
+    let image = Clip::of_session(&mut session, Lang::En).poster(None, &Look::default());
+    let text: String = words(&image)
+        .into_iter()
+        .map(|word| word.text.replace(' ', ""))
+        .collect();
+    for value in ["control-plane-1", "control-plane-2"] {
+        assert!(text.contains(&format!("write{key}={value}")), "{text}");
+        assert!(text.contains(&format!("{value}written")), "{text}");
+    }
 }
