@@ -224,7 +224,7 @@ mod tests {
     fn only_a_long_label_is_cut_short() {
         assert_eq!(
             &*brief("/registry/coordination.k8s.io/leases/kube-system/kube-scheduler=node-2"),
-            "…/leases/kube-system/kube-scheduler=node-2"
+            "…/coordination.k8s.io/leases/kube-system/kube-scheduler=node-2"
         );
         assert_eq!(&*brief("x=一二三四五六七八九十"), "x=一二三四五六七八九十");
     }

@@ -165,6 +165,11 @@ impl Picture {
             width_max = (self.value_width(entry) + PADDING).clamp(width_max, metrics.card_width);
         }
         let labels = self.labels_unless(scene, metrics.entry.width(&entry.label) + PADDING <= width_max);
+        let fits = |text: &str| metrics.entry.width(text) + PADDING <= width_max;
+        if entry.is_write() && labels.fit_with_whole_value(&entry.label, fits).is_none() {
+            // Another write has the same value, so there must be room for a part of the key.
+            width_max = metrics.card_width;
+        }
         let mut chip = self.quieted(self.chip(entry, &labels, detail, false, width_max), entry);
         chip.is_stack = count > 1;
         match chip.lines[..] {

@@ -70,7 +70,7 @@ impl Picture {
             style.paired_width.max(value_width).min(self.lone_width())
         } else if self.ring.spec.is_wide() && value_width > self.lone_width() && style.labels.iter().nth(1).is_some() {
             // The value is cut anyway, so it leaves room for the one before it.
-            (self.pair_room() / 2.0).floor()
+            style.paired_width.min(self.pair_room() / 2.0).floor()
         } else {
             self.lone_width()
         }

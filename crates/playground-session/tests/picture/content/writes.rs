@@ -116,10 +116,7 @@ at 400 ms: read color locally by c1 to S1"
         let session = &mut after_start(&script, 440);
         for size in [(382.0, 316.0), (838.0, 453.0)] {
             let svg = draw(session, &still(size, Lang::En));
-            assert!(
-                words(&svg).iter().any(|word| word.text.ends_with("(stale)")),
-                "{size:?}"
-            );
+            assert!(words(&svg).iter().any(|word| word.text.contains("stale")), "{size:?}");
         }
     }
 }

@@ -299,7 +299,7 @@ fn a_sequence_diagram_has_the_values_of_long_writes() {
          at 0 ms: write {key}=control-plane-1\n+100 ms: write {key}=control-plane-2\n+100 ms: say: Done."
     );
     let mut session = session_at_stop(example(&script).unwrap(), 0);
-    let image = Clip::of_session(&mut session, Lang::En).poster(None, &Look::default());
+    let image = Clip::of_session(&mut session, Lang::En).sequence(None, &Look::default());
     let text: String = words(&image)
         .into_iter()
         .map(|word| word.text.replace(' ', ""))
