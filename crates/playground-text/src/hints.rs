@@ -56,8 +56,8 @@ crate::texts! {
     // Numbers, values and lists.
     no_comma = "write \"1000\" for one thousand and \"0.5\" for one half", "一千写作“1000”，一半写作“0.5”";
     no_separator = "write \"10000\" for ten thousand", "一万写作“10000”";
-    quote_data = "a key or a value with spaces, brackets, a final period or colon, or any of , ; = # | ' < > // needs quotes, as in x=\"a, b\"",
-        "键或值中有空格、括号或 , ; = # | ' < > //，或以句点、冒号结尾时，要加上引号，如 x=\"a, b\"";
+    quote_data = "a key or a value with spaces, brackets, a final period or colon, or any of , ; = # | ' < > // needs quotes, as in \"write x='a b'\"",
+        "键或值中有空格、括号或 , ; = # | ' < > //，或以句点、冒号结尾时，要加上引号，如“write x='a b'”";
     separate_servers = "separate servers with commas, like \"S1, S2\"", "节点之间用逗号隔开，如“S1, S2”";
 
     // Settings.

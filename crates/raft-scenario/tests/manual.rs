@@ -60,9 +60,10 @@ fn the_examples_of_the_manual_are_understood() {
     }
 }
 
-/// The lines of a page's code blocks, without what is translated: comments, titles, captions and images' descriptions.
+/// The lines of a page's code blocks, without what is translated: comments, titles, captions and descriptions.
 fn code_in(page: &str) -> Vec<&str> {
-    const PROSE: [(&str, &str); 2] = [("title:", "标题:"), ("say:", "说:")];
+    const PLACEHOLDER: &str = r#"<p style="min-height: 500px">"#;
+    const PROSE: [(&str, &str); 3] = [("title:", "标题:"), ("say:", "说:"), (PLACEHOLDER, PLACEHOLDER)];
     let lines = page.split("```").skip(1).step_by(2).flat_map(str::lines);
     let code = lines.map(|line| {
         let is_prose =

@@ -239,7 +239,8 @@ fn common_mistakes_get_a_hint() {
         ("at 0: crash S1 S2", "separate servers with commas, like \"S1, S2\""),
         (
             "at 0: write x=hello world by c1",
-            "a key or a value with spaces, brackets or any of , ; = # | ' < > // needs quotes, as in x=\"a, b\"",
+            "a key or a value with spaces, brackets, a final period or colon, or any of , ; = # | ' < > // \
+             needs quotes, as in \"write x='a b'\"",
         ),
         ("100 ms: crash S1", "write \"at 100 ms:\" or \"+100 ms:\""),
     ] {

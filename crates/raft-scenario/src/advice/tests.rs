@@ -43,7 +43,7 @@ const LINE_TEMPLATES: &[&str] = &[
 const MENTIONS: &[&str] = &[
     "and", "or", "not", "never", "for", "of", "expect", "may", "patience", "in flight", "the next",
     "isolate", "cut", "stall", "takes", "fails", "stalls", "nobody", "violated", "seen", "entry",
-    "log", "committed", "within", "when",
+    "log", "committed", "within", "when", "stop",
 ];
 
 /// Sample values for a placeholder such as `{0}`. A wording must parse with at least one of them.
