@@ -61,6 +61,7 @@ function readCatalog() {
 /** The formats of `crates/playground-text/src/template.rs`. */
 const FORMATS = {
   "": String,
+  ":data": String,
   ":name": (server) => `S${server}`,
   ":s": (us) => (Math.floor(us / 1_000) / 1_000).toFixed(3),
   ":ms": (us) => String(us / 1_000),
@@ -73,8 +74,15 @@ function fill(placeholder, args) {
   const [, index, format] = /(\d+)(.*)/.exec(placeholder);
   const value = args[index];
   if (format.startsWith("|")) return choosePlural(format, value);
+  if (format.startsWith(":or ")) return unnamedClient(format, value);
   if (!(value instanceof RegExp)) return FORMATS[format](value);
   return format === ":name" ? new RegExp(`S${sourceOf(value)}`) : value;
+}
+
+/** A client without a label, in a format such as `:or client C#`. */
+function unnamedClient(format, client) {
+  const [before, after] = format.slice(":or ".length).split("#");
+  return join([before, client instanceof RegExp ? client : String(client), after], "en");
 }
 
 /** Picks a form from `|entry|entries`. For a pattern, either form matches. */

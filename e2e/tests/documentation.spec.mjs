@@ -248,7 +248,7 @@ test("on a phone, a log table has a key, whole values, and notes beside roles", 
     t("ring.leader"),
     "knows no better",
   ]);
-  const value = host.getByText("queue=orders").first();
+  const value = host.getByText("orders", { exact: true }).first();
   await expect(value).toBeInViewport({ ratio: 1 });
   // The value is not clipped, and is one line high.
   const size = await value.evaluate((label) => ({
