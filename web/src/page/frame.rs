@@ -23,8 +23,8 @@ const LECTURE_FONT_SHARE_MIN: f64 = 0.018;
 /// The smallest font size in the guide and the buttons, in pixels.
 const SMALLEST_FONT_PX: f64 = 13.0;
 /// The ring's smallest text is 11 pixels high, so in lecture mode the ring is laid out for a smaller area and then
-/// enlarged.
-const LECTURE_RING_ZOOM: f64 = SMALLEST_FONT_PX / 11.0;
+/// enlarged. That allows for a layout that shrinks the ring a little to make room for its clients.
+const LECTURE_RING_ZOOM: f64 = SMALLEST_FONT_PX / 11.0 / 0.94;
 /// Zoomed parts keep at least a phone's width; any less would clip words.
 const LECTURE_WIDTH_PX: f64 = 390.0;
 
