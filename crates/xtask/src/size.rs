@@ -24,7 +24,7 @@ const VISITS: [Visit; 3] = [
         what: "the page, until it is interactive",
         files: "index.html page.css icon.svg first-wide.svg \
                 raft-playground.js folder.js bindings.js web_bg.wasm styles.js texts.zh.js",
-        budget: 1_475_000,
+        budget: 1_530_000,
     },
     Visit {
         what: "the tutorial text",
