@@ -131,3 +131,16 @@ isolated(
     expect((await axe.include("raft-experiment").analyze()).violations).toEqual([]);
   },
 );
+
+isolated("stop() and removal cancel a run that has yet to begin", async ({ page }) => {
+  const experiment = await openExperiment(page, "example.html", { name: "downtime" });
+  const results = await experiment.evaluate(async (element) => {
+    const runUntil = (end) => {
+      const result = element.run();
+      element[end]();
+      return result;
+    };
+    return [await runUntil("stop"), await runUntil("stop"), await runUntil("remove")];
+  });
+  expect(results).toEqual([null, null, null]);
+});

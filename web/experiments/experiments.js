@@ -50,6 +50,8 @@ class RaftExperiment extends HTMLElement {
   #figurePromise;
   /** @type {Figure | undefined} */
   #figure;
+  /** Counts the calls of `run` and `stop`. A run begins only if it is still the latest once the figure has loaded. */
+  #calls = 0;
 
   constructor() {
     super();
@@ -66,7 +68,7 @@ class RaftExperiment extends HTMLElement {
 
   disconnectedCallback() {
     this.#proximityObserver.disconnect();
-    this.#figure?.stop();
+    this.stop();
   }
 
   /** @param {string} name */
@@ -76,10 +78,13 @@ class RaftExperiment extends HTMLElement {
 
   /** Same as pressing Run. Resolves to the detail of `raft-result`, or to null if the run is stopped or fails. */
   async run() {
-    return (await this.#loadOnce()).run();
+    const call = ++this.#calls;
+    const figure = await this.#loadOnce();
+    return call === this.#calls ? figure.run() : null;
   }
 
   stop() {
+    this.#calls++;
     this.#figure?.stop();
   }
 
