@@ -389,3 +389,13 @@ test("arrow keys move through tabs and through menus opened by a shortcut", asyn
   await page.keyboard.press("Escape");
   await expect(playground.host.locator("#partition")).toBeHidden();
 });
+
+test("letter keys and undo work on a Russian layout", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  const type = (event) => playground.shape(2).dispatchEvent("keydown", event);
+  await playground.shape(2).focus();
+  await type({ key: "ч", code: "KeyX" });
+  await expect(playground.label(2)).toContainText(t("ring.crashed"));
+  await type({ key: "я", code: "KeyZ", ctrlKey: true });
+  await expect(playground.label(2)).not.toContainText(t("ring.crashed"));
+});

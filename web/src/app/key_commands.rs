@@ -88,7 +88,7 @@ fn global_command(key: &str) -> Option<KeyCommand> {
 
 /// The event's key as `controls.rs` spells it, or `None` if the playground should ignore the key.
 pub(super) fn key_of(event: &KeyboardEvent) -> Option<String> {
-    let key = event.key();
+    let key = latin_letter(event).unwrap_or_else(|| event.key());
     let ctrl = event.ctrl_key();
     let alt = event.alt_key();
     let meta = event.meta_key();
@@ -114,6 +114,17 @@ pub(super) fn key_of(event: &KeyboardEvent) -> Option<String> {
     let is_typed_bracket = matches!(&*key, "[" | "]") && alt && !meta;
     let has_modifier = ctrl || alt || meta;
     (is_typed_bracket || !has_modifier).then_some(key)
+}
+
+/// On a layout for another alphabet, such as Russian, a letter's key stands for the Latin letter printed beside it.
+fn latin_letter(event: &KeyboardEvent) -> Option<String> {
+    let typed: char = event.key().parse().ok()?;
+    let letter = event.code().strip_prefix("Key")?.to_owned();
+    match (typed.is_ascii(), event.shift_key()) {
+        (true, _) => None,
+        (false, true) => Some(letter),
+        (false, false) => Some(letter.to_lowercase()),
+    }
 }
 
 impl KeyCommand {
