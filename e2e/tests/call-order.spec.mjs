@@ -1,6 +1,7 @@
 // A script's calls act in the order in which they were made, whatever has to be loaded in between.
 
 import { holdRequests } from "../support/network.mjs";
+import { ANY, t } from "../support/texts.mjs";
 import { openHost } from "./hosts.mjs";
 import { expect, isolated as test } from "./playground.mjs";
 import { VOTES_TWICE } from "./traces.mjs";
@@ -131,3 +132,43 @@ for (const attribute of ['puzzle="next-in-line"', `scenario="${PUZZLE}"`]) {
     await expectCrashed(playground, [2, 3]);
   });
 }
+
+/** Removes the element, waits until it has freed its playground, and adds it back. Returns both snapshots. */
+async function removeAndAdd(element) {
+  element.remove();
+  while (element.shadowRoot.querySelector(".playground")) await new Promise(requestAnimationFrame);
+  const removed = element.snapshot();
+  document.body.append(element);
+  return [removed, (await element.ready).snapshot()];
+}
+
+for (const [what, commands] of [
+  ["a later moment", "--pause --seek=1s"],
+  ["the reader’s changes", "--crash=2 --pause --seek=1s"],
+  ["changes that take long to replay", "--crash=2 --pause --seek=50s --seek=100s"],
+]) {
+  test(`an element that is added back has its example, with ${what}`, async ({ page }) => {
+    const [playground] = await openHost(page, '<raft-playground example="split-vote"></raft-playground>');
+    await playground.call("command", commands);
+    const [removed, added] = await playground.host.evaluate(removeAndAdd);
+    expect([added.nowUs, added.traceHash, added.playing]).toEqual([removed.nowUs, removed.traceHash, false]);
+    expect(added.example).toEqual(removed.example);
+    // A snapshot has no example once the reader has changed it.
+    const wayBack = playground.host.getByRole("button", { name: t("examples.back_to_step", ANY) });
+    await expect(wayBack).toHaveCount(removed.example ? 0 : 1);
+  });
+}
+
+test("a cluster’s attributes all apply, even if they wait for content", async ({ page }) => {
+  const [playground] = await openHost(page, "<raft-playground></raft-playground>");
+  await playground.host.evaluate(async (element, scenario) => {
+    element.example = "roles";
+    const answer = element.holds("somebody leads");
+    element.scenario = scenario;
+    element.example = null;
+    element.nodes = "7";
+    await answer;
+    element.seed = "5";
+  }, SCENARIO);
+  expect((await playground.snapshot()).servers).toHaveLength(7);
+});

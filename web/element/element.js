@@ -2,7 +2,7 @@
 //
 // The "playground" is the WebAssembly program behind the element. It starts lazily, and until `ready` resolves, the
 // synchronous methods throw. An element that was removed from the document keeps a `detachedState`: queries read that
-// state, and `runOrQueue` holds commands back until the element is reattached. It does the same while new content loads.
+// state, and all other calls wait until the element is reattached. They also wait while new content loads.
 
 import { checkGroups, checkRule, checkServer, checkText } from "./api/arguments.js";
 import { attributesWith } from "./api/attributes.js";
@@ -65,15 +65,15 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   }
 
   play() {
-    this.#lifecycle.runOrQueue((playground) => playground.play());
+    this.#act((playground) => playground.play());
   }
 
   pause() {
-    this.#lifecycle.runOrQueue((playground) => playground.pause());
+    this.#act((playground) => playground.pause());
   }
 
   step() {
-    this.#lifecycle.runOrQueue((playground) => playground.step());
+    this.#act((playground) => playground.step());
   }
 
   /** @param {number} us */
@@ -82,22 +82,22 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     if (!Number.isFinite(us) || us < 0) {
       throw new RangeError(`seek(us): us must be finite and non-negative, but got ${us}.`);
     }
-    this.#lifecycle.runOrQueue((playground) => playground.seek(us));
+    this.#act((playground) => playground.seek(us));
   }
 
   /** @param {number} server */
   crash(server) {
-    this.#lifecycle.opener.afterLoading(() => {
-      checkServer("crash(server)", server, this[SUMMARY]());
-      this.#lifecycle.runOrQueue((playground) => playground.crash(server));
+    this.#act((playground) => {
+      checkServer("crash(server)", server, playground.summary());
+      playground.crash(server);
     });
   }
 
   /** @param {number} server */
   restart(server) {
-    this.#lifecycle.opener.afterLoading(() => {
-      checkServer("restart(server)", server, this[SUMMARY]());
-      this.#lifecycle.runOrQueue((playground) => playground.restart(server));
+    this.#act((playground) => {
+      checkServer("restart(server)", server, playground.summary());
+      playground.restart(server);
     });
   }
 
@@ -110,7 +110,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     const { leader } = this[SUMMARY]();
     checkText("key", key, 1, KEY_LENGTH_MAX);
     checkText("value", value, 0, VALUE_LENGTH_MAX);
-    this.#lifecycle.runOrQueue((playground) => playground.write(key, value));
+    this.#act((playground) => playground.write(key, value));
     return leader !== null && !this.#lifecycle.opener.isLoading;
   }
 
@@ -119,17 +119,17 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {number[][]} groups
    */
   partition(groups) {
-    this.#lifecycle.opener.afterLoading(() => {
-      const snapshot = this[SUMMARY]();
+    this.#act((playground) => {
+      const snapshot = playground.summary();
       checkGroups(groups, snapshot);
       // The index of each server's group, or -1 for an isolated server.
       const groupOfServer = snapshot.servers.map(({ id }) => groups.findIndex((group) => group.includes(id)));
-      this.#lifecycle.runOrQueue((playground) => playground.partition(Int32Array.from(groupOfServer)));
+      playground.partition(Int32Array.from(groupOfServer));
     });
   }
 
   heal() {
-    this.#lifecycle.runOrQueue((playground) => playground.heal());
+    this.#act((playground) => playground.heal());
   }
 
   /**
@@ -138,14 +138,15 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {boolean} on
    */
   setRule(id, on) {
-    this.#throwUnlessStarted();
+    this.#lifecycle.requireStart();
     checkRule(id, on);
-    this.#lifecycle.runOrQueue((playground) => playground.setRule(id, on));
+    this.#act((playground) => playground.setRule(id, on));
   }
 
   /** Restarts from the state that the attributes describe. */
   reset() {
-    this.#lifecycle.runOnceAttached((playground) => this.#lifecycle.opener.reset(playground));
+    this.#lifecycle.requireStart();
+    this.#lifecycle.reset();
   }
 
   /**
@@ -154,9 +155,9 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    */
   async command(words) {
     const lifecycle = this.#lifecycle;
-    const run = () => runCommands(lifecycle, String(words));
-    // Other content need not wait for what is loading.
-    await (lifecycle.isReady && replacesContent(String(words)) ? run() : lifecycle.inTurn(run));
+    // Commands need a ready element, so they cannot be what a removed one opens first.
+    const kind = lifecycle.isReady && replacesContent(String(words)) ? "replacement" : "action";
+    await lifecycle.resultOf(kind, () => runCommands(lifecycle, String(words)));
   }
 
   /**
@@ -164,7 +165,7 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
    * @param {string} condition in the scenario language, such as "S2 is down"
    */
   holds(condition) {
-    return this.#lifecycle.inTurn(() => ask(this.#lifecycle, "holds", String(condition)));
+    return this.#lifecycle.resultOf("question", () => ask(this.#lifecycle, "holds", String(condition)));
   }
 
   /** The cluster's current state as a plain object. It is unrelated to Raft's log snapshots. */
@@ -188,19 +189,25 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   setState(code) {
     const playground = this.#lifecycle.requirePlayground();
     if (typeof code !== "string") throw new TypeError("setState(code): code must be a string.");
-    this.#lifecycle.opener.cancel();
-    return playground.setState(parseLink(code).code ?? code);
+    const { calls, opener } = this.#lifecycle;
+    calls.drop();
+    opener.cancel();
+    try {
+      return playground.setState(parseLink(code).code ?? code);
+    } finally {
+      calls.flush();
+    }
   }
 
   /** A link to this moment, or to the open trace. */
   shareUrl() {
-    this.#throwUnlessStarted();
+    this.#lifecycle.requireStart();
     return currentLink(this.#lifecycle, "");
   }
 
   /** An SVG image of this moment, including the logs. */
   toSVG() {
-    return this.#lifecycle.inTurn(() => this.#lifecycle.requirePlayground().svg(/* isSlide */ false));
+    return this.#lifecycle.resultOf("question", (playground) => playground.svg(/* isSlide */ false));
   }
 
   /**
@@ -219,8 +226,11 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
     return makeFile(this.#lifecycle, "toStrip", options);
   }
 
-  /** Throws unless the playground is running, or was running when the element was removed. */
-  #throwUnlessStarted() {
-    if (!this.#lifecycle.detachedState) this.#lifecycle.requirePlayground();
+  /** @param {(playground: import("./web.js").Playground) => void} run */
+  #act(run) {
+    this.#lifecycle.requireStart();
+    this.#lifecycle.enqueue("action", run, (reason) => {
+      console.warn(`<raft-playground> A call had no effect. ${reason.message}`, this);
+    });
   }
 }

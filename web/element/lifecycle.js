@@ -12,20 +12,23 @@
 //
 // A ready element that is removed from the document saves its state, frees its playground and is `idle` again. After a
 // failed download, the element can try again. A crash of the program is final for all elements.
+//
+// In every stage, calls reach the playground through one `CallQueue`.
 
 import loadingTexts from "texts:loading";
 
 import { isLinkedFigure, linkedExample } from "./opening/address.js";
 import { ATTRIBUTES } from "./api/attributes.js";
+import { CallQueue } from "./call-queue.js";
 import { CanvasRenderer } from "./canvas/canvas-renderer.js";
 import { watchScale } from "./canvas/canvas-scale.js";
-import { abortCommands } from "./api/commands.js";
+import { abortCommands, abortPlayingUntil } from "./api/commands.js";
+import { detach } from "./detached.js";
 import { keepDragsInside } from "./host/drags.js";
 import { describeLoadFailure, describePanic } from "./loading/failures.js";
 import { attachPageListeners } from "./full-page/full-page.js";
 import { keepKeysInside } from "./host/keys.js";
-import { attachLessonListeners, followLessonAttribute, noteArrival } from "./full-page/lessons.js";
-import { targetKind } from "./opening/link-parser.js";
+import { attachLessonListeners, noteArrival, openLessonInAttributes } from "./full-page/lessons.js";
 import { pageAddress } from "./sharing/links.js";
 import { folder, loadScript } from "./loading/loader.js";
 import { onNotice } from "./notices.js";
@@ -33,6 +36,8 @@ import { Opener } from "./opening/opener.js";
 import { isDefaultCluster, readOptions } from "./api/options.js";
 import { prepareToPrint } from "./sharing/print.js";
 import { loadProgram, loadTexts, panicMessage } from "./loading/program.js";
+import { readRequest } from "./opening/request.js";
+import { readStart } from "./opening/start.js";
 import { SavedWork } from "./host/saved-work.js";
 import { Shadow, createBox } from "./host/shadow.js";
 import { instances } from "./host/sheets.js";
@@ -43,16 +48,6 @@ import { closestLanguage, fileTag } from "./words.js";
 
 /** @typedef {import("./web.js").Playground} Playground */
 /** @typedef {import("./element.js").RaftPlayground} Element */
-
-/**
- * What a removed element needs in order to resume.
- * @typedef {object} DetachedState
- * @property {string} code The recording, as in a link.
- * @property {string} example The open example and its step, or an empty string.
- * @property {string} trace The open trace's URL or fragment, or an empty string.
- * @property {import("./web.js").Snapshot} snapshot
- * @property {(() => void)[]} pendingCalls The calls to make once the element is ready again.
- */
 
 // Without a delay, a script that retries on every failure would loop forever.
 const RETRY_MS = 1_000;
@@ -96,11 +91,12 @@ export class Lifecycle {
    * @type {CanvasRenderer | undefined}
    */
   renderer;
+  calls = new CallQueue(this);
   opener = new Opener(this);
   savedWork = new SavedWork(this);
   /**
-   * A removed element's state and the calls made since. Both are applied when the element is reattached.
-   * @type {DetachedState | undefined}
+   * Set from when a removed element frees its playground until it is ready again.
+   * @type {import("./detached.js").DetachedState | undefined}
    */
   detachedState;
   /** The current language, or the best guess until the program has started. */
@@ -118,11 +114,10 @@ export class Lifecycle {
   /** Whether a script wants the playground to start as soon as it is in a document. */
   #isStartRequested = false;
   /**
-   * Whether an example, a trace or a recording is still opening, so that the first frame must not end the `opening`
-   * stage. Three things can begin to open one: the attributes (`#startPlayground`), the program (`onBusy`) and the
-   * page's URL (`onFirstFrame`). All of them end in `onContentSettled`.
+   * The request of the latest call, if that was a `reset`.
+   * @type {import("./opening/request.js").Request | undefined}
    */
-  #awaitsContent = false;
+  #latestRequest;
   /** The time of the last failure, by `performance.now()`. */
   #failedAt = 0;
   /**
@@ -152,6 +147,11 @@ export class Lifecycle {
     return this.#stage === "ready";
   }
 
+  /** Whether the element is ready, or was when it was removed. */
+  get hasStarted() {
+    return this.isReady || Boolean(this.detachedState);
+  }
+
   onConnected() {
     instances.add(this);
     // The styles may have arrived while the element was out of the page, or it may be in another document now.
@@ -179,8 +179,7 @@ export class Lifecycle {
     this.#stopWatchingScale();
     nearbyObserver.unobserve(this.element);
     this.playground?.connected(false);
-    // An element that is only being moved will be reattached before this fires.
-    setTimeout(() => this.#freeIfDetached());
+    this.#freeSoon();
   }
 
   /** @type {(name: string, before: string | null, value: string | null) => void} */
@@ -189,8 +188,6 @@ export class Lifecycle {
     const { restarts, choosesHistory, onChange, onEarlyChange } = ATTRIBUTES[name] ?? {};
     if (before === value && !restarts) return;
     if (this.playground) {
-      // Restoring the reader's work on the new content needs its lesson.
-      followLessonAttribute(this, name);
       onChange?.(this, name, value);
       return;
     }
@@ -198,7 +195,7 @@ export class Lifecycle {
     onEarlyChange?.(this, name, value);
     this.#updatePlaceholder();
     if (choosesHistory) {
-      this.detachedState = undefined;
+      if (this.detachedState) onChange?.(this, name, value);
       if (this.element.isConnected) prepareToPrint(this);
     }
   }
@@ -270,7 +267,8 @@ export class Lifecycle {
   #startPlayground(web) {
     const options = this.options();
     if (this.detachedState) {
-      options.state = this.detachedState.code;
+      // The first waiting call says what to open.
+      Object.assign(options, { state: undefined, playsOpening: false });
       options.speed = String(this.detachedState.snapshot.slowdown);
       if (this.detachedState.snapshot.paced) options.paced = "true";
     }
@@ -287,7 +285,7 @@ export class Lifecycle {
     this.playground.connected(true);
 
     if (this.isPage) noteArrival();
-    this.#awaitsContent = this.opener.openInitialContent();
+    if (!this.detachedState) this.opener.openInitialContent();
   }
 
   /** @param {HTMLElement} mount */
@@ -315,26 +313,29 @@ export class Lifecycle {
     this.#stage = "opening";
     if (this.isPage) {
       const isOpeningTrace = attachPageListeners(this);
-      if (isOpeningTrace) this.#awaitsContent = true;
+      if (isOpeningTrace) this.opener.expectContent();
+    } else if (this.detachedState) {
+      openLessonInAttributes(this);
+      this.calls.runNext();
     }
-    if (!this.#awaitsContent) this.onContentSettled();
+    if (!this.opener.isLoading) this.onContentSettled();
   }
 
   /** Called when a slow operation starts. Until the element is ready, only the operation's progress is shown. */
   onBusy() {
-    if (this.#stage === "starting") this.#awaitsContent = true;
-    this.mount?.classList.toggle("opening", this.#awaitsContent);
+    if (this.#stage === "starting") this.opener.expectContent();
+    this.mount?.classList.toggle("opening", !this.isReady && this.opener.isLoading);
     if (this.#stage === "opening" && !this.shadow.poster) this.#reveal();
   }
 
   /** Called when the requested content has opened, or has failed to open. */
   onContentSettled() {
-    this.#awaitsContent = false;
     this.mount?.classList.remove("opening");
+    this.calls.flush();
     if (this.#stage !== "opening") return;
 
     this.#stage = "placing";
-    if (!this.detachedState) this.opener.goToStart();
+    if (!this.detachedState) this.opener.goToStart(readStart(this.element));
     // The poster stays until the program has confirmed its next render.
     if (this.shadow.poster) this.playground?.confirmRender();
     else this.becomeReady();
@@ -345,18 +346,20 @@ export class Lifecycle {
     if (this.#stage !== "placing") return;
     this.#reveal();
     this.#stage = "ready";
-    attachLessonListeners(this);
-    if (!this.isPage) this.savedWork.start();
+    this.calls.runAhead(() => {
+      attachLessonListeners(this);
+      if (!this.isPage) this.savedWork.start();
+    });
     if (panicMessage) return;
 
-    for (const act of this.detachedState?.pendingCalls ?? []) act();
     this.detachedState = undefined;
+    this.calls.flush();
 
     this.#resolve(this.element);
     this.dispatch("ready", this.locale);
 
     // The element may have been removed while it was starting.
-    this.#freeIfDetached();
+    if (!this.element.isConnected) this.#freeSoon();
   }
 
   #reveal() {
@@ -371,41 +374,30 @@ export class Lifecycle {
     followTheme(this, this.#pageListeners.signal);
   }
 
+  /** An element that is only being moved will be reattached before it is freed. */
+  #freeSoon() {
+    setTimeout(() => this.#freeIfDetached());
+  }
+
   /** Saves the element's state and frees its playground, if it is a ready embed that has left the document. */
   #freeIfDetached() {
-    const { element, playground, mount, opener } = this;
+    const { element, playground, mount } = this;
     if (element.isConnected || !this.isReady || !playground || !mount || this.isPage) return;
-    if (opener.isLoading) {
-      opener.resetOutcome.then(() => this.#freeIfDetached());
+    if (this.opener.isLoading) {
+      this.opener.outcome.then(() => this.#freeSoon());
       return;
     }
-    this.detachedState = this.#saveState(playground);
     this.savedWork.stop();
+    abortPlayingUntil(this);
+    this.#stage = "idle";
+    this.detachedState = detach(this, playground);
 
-    abortCommands(this);
     playground.stop();
     freeMounts.push({ mount, playground });
     this.#pageListeners?.abort();
     this.playground = this.mount = this.renderer = this.#pageListeners = undefined;
     this.#isStartRequested = false;
-    opener.hasTrace = false;
     this.#becomeIdle();
-  }
-
-  /** @type {(playground: Playground) => DetachedState} */
-  #saveState(playground) {
-    const { element, opener } = this;
-    const snapshot = playground.snapshot();
-    const trace = opener.traceAddress();
-    const step = snapshot.example?.step;
-    const isPuzzle = opener.example && targetKind(opener.example) === "puzzle";
-
-    const pendingCalls = [];
-    if (trace) pendingCalls.push(() => element.seek(snapshot.nowUs));
-    // An example would otherwise play up to its first caption again.
-    if (step && !isPuzzle) pendingCalls.push(() => this.playground?.change("step", String(step)));
-    if (snapshot.playing) pendingCalls.push(() => element.play());
-    return { code: playground.getState(), example: opener.example, trace, snapshot, pendingCalls };
   }
 
   #becomeIdle() {
@@ -446,50 +438,64 @@ export class Lifecycle {
     this.#failedAt = performance.now();
     this.mount?.remove();
     this.shadow.showFailure(failure);
-    this.#reject(new Error(reason));
+    const error = new Error(reason);
+    this.#reject(error);
+    this.calls.fail(error);
     this.dispatch("error", { message: [...lines, reason].join(" ") });
   }
 
   /**
-   * Runs `act` synchronously if possible, so that the caller's next line sees the result.
-   * @param {() => void} act
+   * Makes a call in its turn; see `call-queue.js`.
+   * @param {import("./call-queue.js").Kind} kind
+   * @param {(playground: Playground) => void} run
+   * @param {(reason: Error) => void} [onCanceled]
    */
-  whenReady(act) {
-    if (this.isReady) act();
-    else this.ready.then(act, () => {});
+  enqueue(kind, run, onCanceled) {
+    this.#latestRequest = undefined;
+    this.calls.add({ kind, run: () => this.playground && run(this.playground), onCanceled });
   }
 
   /**
-   * Runs `act` on the playground. Calls are queued while the element is out of the document or its content is loading.
-   * @param {(playground: Playground) => void} act
-   */
-  runOrQueue(act) {
-    this.runOnceAttached((playground) => this.opener.afterLoading(() => act(playground)));
-  }
-
-  /**
-   * Like `runOrQueue`, but does not wait for content.
-   * @param {(playground: Playground) => void} act
-   */
-  runOnceAttached(act) {
-    if (this.detachedState && !this.playground) this.detachedState.pendingCalls.push(() => this.runOnceAttached(act));
-    else act(this.requirePlayground());
-  }
-
-  /**
-   * Runs `act` in its turn among the script's calls, and resolves to its result. That is at once, unless the element or
-   * its content is loading.
+   * Like `enqueue`, but starts the element if necessary, and resolves to the call's result.
    * @template Result
-   * @param {() => Result} act
-   * @returns {Promise<Awaited<Result>>}
+   * @param {import("./call-queue.js").Kind} kind
+   * @param {(playground: Playground) => Result | Promise<Result>} run
+   * @returns {Promise<Result>}
    */
-  async inTurn(act) {
-    if (!this.isReady) await this.element.ready;
-    return await new Promise((resolve) => {
-      const run = async () => act();
-      const runAfterNextContent = () => queueMicrotask(() => resolve(this.inTurn(act)));
-      this.opener.afterLoading(() => resolve(run()), runAfterNextContent);
+  async resultOf(kind, run) {
+    if (!this.isReady) this.requestStart();
+    if (this.#stage === "failed") await this.ready;
+    const attempt = async (/** @type {Playground} */ playground) => run(playground);
+    return new Promise((resolve, reject) => this.enqueue(kind, (playground) => resolve(attempt(playground)), reject));
+  }
+
+  /**
+   * Restarts from the state that the attributes describe now.
+   * @param {string} [lessonLink] The link whose lesson goes with that state, if it has changed.
+   */
+  reset(lessonLink) {
+    const request = readRequest(this.element);
+    this.enqueue("replacement", (playground) => {
+      // Restoring the reader's work on the new content needs its lesson.
+      if (lessonLink !== undefined) this.opener.openLesson(lessonLink);
+      this.opener.reset(playground, request);
     });
+    this.#latestRequest = request;
+  }
+
+  /**
+   * A framework sets attributes one by one, so a change of `step` that directly follows a request for content belongs
+   * to it. Returns whether there is such a request.
+   */
+  amendRequest() {
+    if (!this.#latestRequest || this.#latestRequest.isOver) return false;
+    this.#latestRequest.start = readStart(this.element);
+    return true;
+  }
+
+  /** Throws unless the playground is running, or was running when the element was removed. */
+  requireStart() {
+    if (!this.detachedState) this.requirePlayground();
   }
 
   /** Returns the playground. If the element is not ready, this starts it and throws. */

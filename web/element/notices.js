@@ -45,7 +45,7 @@ export function onNotice(instance, [event, detail]) {
       editorOf(instance)?.markLine(detail);
       break;
     case "class":
-      instance.whenReady(() => openClass(instance));
+      onceReady(instance, () => openClass(instance));
       break;
 
     // Files that the program needs.
@@ -58,7 +58,7 @@ export function onNotice(instance, [event, detail]) {
 
     // The reader's actions.
     case "share":
-      instance.whenReady(() => share(instance, ...detail));
+      onceReady(instance, () => share(instance, ...detail));
       break;
     case "trace-file":
       download(detail, "application/jsonl", "raft-playground.jsonl");
@@ -76,10 +76,9 @@ export function onNotice(instance, [event, detail]) {
     // The progress of opening an example, a recording or a trace.
     case "opened":
       opener.onSettled(detail);
-      instance.onContentSettled();
       break;
     case "abandoned":
-      opener.abandon();
+      opener.onAbandoned();
       break;
     case "unopened":
       if (!instance.isReady) instance.shadow.setUnopened(true);
@@ -97,18 +96,26 @@ export function onNotice(instance, [event, detail]) {
       console.warn(`<raft-playground> ${detail}`, instance.element);
       break;
     case "ignored":
-      instance.whenReady(() => instance.dispatch("error", { message: detail }));
+      onceReady(instance, () => instance.dispatch("error", { message: detail }));
       break;
     case "error":
-      opener.onSettled();
       // If the example does not exist, a plain cluster is shown instead.
-      instance.onContentSettled();
+      opener.onSettled();
       instance.dispatch(event, { message: detail });
       break;
     default:
       // A listener may call the element's methods.
-      instance.whenReady(() => instance.dispatch(event, detail));
+      onceReady(instance, () => instance.dispatch(event, detail));
   }
+}
+
+/**
+ * Notices are about what is on screen, so unlike calls, they don't wait for content that is loading.
+ * @type {(instance: Lifecycle, handle: () => void) => void}
+ */
+function onceReady(instance, handle) {
+  if (instance.isReady) handle();
+  else instance.ready.then(handle, () => {});
 }
 
 /** @type {(instance: Lifecycle, locale: Lifecycle["locale"]) => void} */
@@ -127,12 +134,10 @@ function setLocale(instance, locale) {
 function onChoice(instance, choice) {
   const [name, value] = choice;
   if (instance.isPage) saveChoice(choice);
-  if (name === "trace") instance.opener.hasTrace = false;
   if (name === "example") {
     const [id] = value.split("&");
     if (id !== instance.opener.example.split("&")[0]) editorOf(instance)?.onExampleChanged(id);
     instance.opener.example = value;
-    if (value) instance.onContentSettled();
   }
 }
 

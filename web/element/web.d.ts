@@ -152,6 +152,7 @@ export class Playground {
   /** Gives up the example, trace or recording that is still loading. */
   cancelLoading(): void;
   isLoading(): boolean;
+  hasTrace(): boolean;
   /** Opens a recording and returns whether it is valid. If `mayTakeTime`, a long one opens in the background. */
   openCode(code: string, mayTakeTime: boolean): boolean;
   openExample(target: Target): void;
@@ -193,7 +194,7 @@ export class Playground {
   clipOfMoment(): Clip;
   /** A scenario that reproduces the cluster up to a time, or else up to the cursor. */
   script(untilUs: number | undefined, watcher: Watcher): Promise<string | undefined>;
-  /** Serializes what the page shows, for `returnTo`. */
+  /** Serializes what the page shows, for `returnTo` or `restoreVisit`. Empty for a trace. */
   visit(): string;
   returnTo(visit: string): void;
   /** The open puzzle or homework and the reader's work on it, for `restoreVisit`. Undefined if neither is open. */

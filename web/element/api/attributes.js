@@ -3,6 +3,8 @@
 // A handler receives the element's `Lifecycle`. Its `playground` is the running WebAssembly program, and its `opener`
 // loads "content": an example, a puzzle, a scenario, a recording or a trace.
 
+import { LINK_ATTRIBUTES, linkInAttributes } from "../opening/link-parser.js";
+import { readStart } from "../opening/start.js";
 import { updateTheme } from "../host/theme.js";
 
 /** @typedef {import("../lifecycle.js").Lifecycle} Lifecycle */
@@ -80,11 +82,20 @@ function passPresence({ playground }, name, value) {
 
 /** @type {Handler} */
 function startNewCluster(instance, name, value) {
+  const { playsOpening } = instance.options();
+  const change = (/** @type {import("../web.js").Playground} */ playground) => {
+    if (playground.change(name, value ?? "") && playsOpening) playground.startOpening();
+  };
   // The new cluster replaces any content that is still loading. But before the element is ready, the content wins, as
   // it would if both attributes had been in the HTML.
-  if (instance.isReady) instance.opener.cancel();
-  const hasStarted = instance.playground?.change(name, value ?? "");
-  if (hasStarted && instance.options().playsOpening) instance.playground?.startOpening();
+  if (instance.hasStarted) {
+    instance.enqueue("replacement", (playground) => {
+      instance.opener.cancel();
+      change(playground);
+    });
+  } else if (instance.playground) {
+    change(instance.playground);
+  }
   goToRequestedMoment(instance);
 }
 
@@ -96,9 +107,9 @@ function changeServers(instance) {
   startNewCluster(instance, name, element.getAttribute(name));
 }
 
-/** @param {Lifecycle} instance */
-function reopen(instance) {
-  instance.whenReady(() => instance.element.reset());
+/** @type {Handler} */
+function reopen(instance, name) {
+  instance.reset(LINK_ATTRIBUTES.includes(name) ? linkInAttributes(instance.element) : undefined);
 }
 
 /** @type {Handler} */
@@ -116,18 +127,13 @@ function changeHighlight(instance) {
 
 /** @param {Lifecycle} instance */
 function updateHighlight(instance) {
-  instance.whenReady(() => {
-    // Content that is still loading will get the highlight once its servers' names are known.
-    if (!instance.opener.isLoading) instance.opener.applyHighlight();
-  });
+  // Content that is still loading will get the highlight once its servers' names are known.
+  if (!instance.amendRequest()) instance.enqueue("action", () => instance.opener.applyHighlight());
 }
 
 /** @type {Handler} */
 function goToStep(instance, name, value) {
-  instance.whenReady(() => {
-    // Content that is still loading will open at the attribute's step.
-    if (!instance.opener.isLoading) passValue(instance, name, value || "1");
-  });
+  if (!instance.amendRequest()) instance.enqueue("action", (playground) => playground.change(name, value || "1"));
 }
 
 /**
@@ -135,7 +141,9 @@ function goToStep(instance, name, value) {
  * @param {Lifecycle} instance
  */
 function goToRequestedMoment(instance) {
-  instance.whenReady(() => instance.opener.goToStart());
+  const { element, opener } = instance;
+  const start = readStart(element);
+  if (!instance.amendRequest()) instance.enqueue("action", () => opener.goToStart(start));
 }
 
 /** @type {Handler} */

@@ -37,7 +37,13 @@ const CONTROL_COMMANDS = {
   seek: ({ playground }, time) => playground?.change("at", time),
   speed: ({ playground }, slowdown) => playground?.change("speed", slowdown),
   highlight: ({ playground }, targets) => playground?.change("highlight", targets),
-  until: (instance, goal) => playUntil(instance, goal, chains.get(instance)?.signal),
+  async until(instance, goal) {
+    const chain = chains.get(instance);
+    if (!chain) return;
+    chain.isPlayingUntil = true;
+    await playUntil(instance, goal, chain.controller.signal);
+    chain.isPlayingUntil = false;
+  },
   "skip-to"(instance, goal) {
     ask(instance, "skip-to", goal);
     instance.element.pause();
@@ -59,8 +65,8 @@ const CONTROL_COMMANDS = {
 };
 
 /**
- * Per playground: the controller that aborts the running commands.
- * @type {WeakMap<Lifecycle, AbortController>}
+ * Per playground: the controller that aborts the running commands, and whether they have got to an `--until`.
+ * @type {WeakMap<Lifecycle, { controller: AbortController, isPlayingUntil: boolean }>}
  */
 const chains = new WeakMap();
 
@@ -78,7 +84,9 @@ export async function runCommands(instance, commandLine) {
 
   for (const [nth, command] of commands.entries()) {
     const isHidden = nth < lastSkip;
-    if (instance.opener.isLoading && !replacesContent(command)) await instance.opener.resetOutcome;
+    // The element may have been removed or given other content since the previous command.
+    const canRun = () => instance.calls.isIdle || (instance.calls.canReplace && replacesContent(command));
+    while (!canRun()) await instance.resultOf("action", () => {});
     signal.throwIfAborted();
 
     let result;
@@ -117,7 +125,15 @@ export async function runCommands(instance, commandLine) {
  * @param {Lifecycle} instance
  */
 export function abortCommands(instance) {
-  chains.get(instance)?.abort();
+  chains.get(instance)?.controller.abort();
+}
+
+/**
+ * A goal is lost with its playground. Other commands go on when the element is added back.
+ * @param {Lifecycle} instance
+ */
+export function abortPlayingUntil(instance) {
+  if (chains.get(instance)?.isPlayingUntil) abortCommands(instance);
 }
 
 /**
@@ -196,7 +212,7 @@ function goToStep({ element, opener, playground }, number) {
 function startChain(instance) {
   abortCommands(instance);
   const controller = new AbortController();
-  chains.set(instance, controller);
+  chains.set(instance, { controller, isPlayingUntil: false });
   // This cancels the goal of an unfinished `--until`, and ends any waiting for the reader. A trace has neither.
   if (!instance.opener.hasTrace) ask(instance, "forget", "");
   return controller.signal;
@@ -207,7 +223,7 @@ function startChain(instance) {
  * @param {Lifecycle["opener"]} opener
  */
 async function waitUntilOpened(opener) {
-  const outcome = await opener.resetOutcome;
+  const outcome = await opener.outcome;
   if (outcome === "abandoned") throw new DOMException("The cluster was replaced.", "AbortError");
   return outcome === "opened";
 }

@@ -20,7 +20,7 @@ export function attachPageListeners(instance) {
   document.addEventListener("keydown", (event) => forwardKey(instance, event));
   renderInWorker(instance);
   const isNewFigure = linksToNewFigure();
-  if (isNewFigure || wasEditing()) instance.whenReady(() => openEditor(instance, { isNewFigure }));
+  if (isNewFigure || wasEditing()) instance.enqueue("action", () => openEditor(instance, { isNewFigure }));
   return attachFileListeners(opener, queryOptions().get("trace"));
 }
 

@@ -56,7 +56,7 @@ function nameEntry(method) {
 }
 
 /** @param {Lifecycle} instance */
-const visitOf = ({ opener, playground }) => (opener.hasTrace ? "" : (playground?.visit() ?? ""));
+const visitOf = ({ playground }) => playground?.visit() ?? "";
 
 /**
  * Call this before anything else listens for `hashchange`.
@@ -99,9 +99,7 @@ function switchEntry(instance, { state }) {
 
   const visit = storedVisit();
   isRestored = Boolean(visit);
-  if (!visit) return;
-  instance.opener.hasTrace = false;
-  instance.playground?.returnTo(visit);
+  if (visit) instance.playground?.returnTo(visit);
 }
 
 /**
@@ -112,6 +110,6 @@ function switchEntry(instance, { state }) {
 export function addEntry(instance, visit = visitOf(instance)) {
   if (!instance.isPage || !hasActed) return;
   hasActed = false;
-  storeVisit(instance.opener.hasTrace ? "" : visit);
+  storeVisit(visit);
   nameEntry("pushState");
 }

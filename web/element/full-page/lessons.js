@@ -5,13 +5,12 @@
 // - Follow a link to one of an article's embedded playgrounds (`&figure=2`).
 
 import { isLinkedFigure } from "../opening/address.js";
+import { linkInAttributes } from "../opening/link-parser.js";
 import { keepSavingVisit, restoreVisit } from "./reloads.js";
 import { instances } from "../host/sheets.js";
 
 /** @typedef {import("../lifecycle.js").Lifecycle} Lifecycle */
 
-// The attributes that can hold a link.
-const LINK_ATTRIBUTES = ["state", "example", "puzzle"];
 // A link's fields for a lesson, and for a student's name and answer.
 const LESSON_FIELDS = /lesson=|by=/;
 
@@ -20,8 +19,6 @@ const LESSON_FIELDS = /lesson=|by=/;
  * @type {string | undefined}
  */
 let arrivalUrl;
-/** @type {WeakSet<Lifecycle>} */
-const instancesWithListeners = new WeakSet();
 
 /** Remembers the original URL. Call this before opening an example, which rewrites the URL. */
 export function noteArrival() {
@@ -47,23 +44,17 @@ globalThis.addEventListener?.("hashchange", () => {
  */
 export function attachLessonListeners(instance) {
   const { element, opener } = instance;
+  // A reattached element has resumed from its saved state, and still has its listeners.
+  if (instance.detachedState) return;
   if (instance.isPage) handleArrival(instance);
-  else openLessonIfAny(instance, linkInAttributes(element));
-  // A reattached element resumes from its saved state instead of following the URL again.
-  if (!instance.detachedState && isLinkedFigure(element)) openFigure(element, opener);
-
-  // A reattached element becomes ready again, but still has its listeners.
-  if (instancesWithListeners.has(instance)) return;
-  instancesWithListeners.add(instance);
+  else openLessonInAttributes(instance);
+  if (isLinkedFigure(element)) openFigure(element, opener);
   if (instance.isPage) watchFullPage(instance);
 }
 
-/**
- * Opens the lesson in the attributes, if the one that has changed can hold a link.
- * @type {(instance: Lifecycle, name: string) => void}
- */
-export function followLessonAttribute({ element, opener }, name) {
-  if (LINK_ATTRIBUTES.includes(name)) opener.openLesson(linkInAttributes(element));
+/** @param {Lifecycle} instance */
+export function openLessonInAttributes(instance) {
+  openLessonIfAny(instance, linkInAttributes(instance.element));
 }
 
 /**
@@ -79,9 +70,6 @@ function handleArrival(instance) {
 function openLessonIfAny({ opener }, link) {
   if (LESSON_FIELDS.test(link)) opener.openLesson(link);
 }
-
-/** @param {HTMLElement} element */
-const linkInAttributes = (element) => LINK_ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");
 
 /**
  * Opens the lesson in each new URL, and keeps the visit saved.

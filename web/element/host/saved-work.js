@@ -46,8 +46,11 @@ export class SavedWork {
     // An element inside a playground is only the preview of a figure.
     if ([...instances].some(({ mount }) => mount?.contains(element))) return;
 
-    if (!detachedState) this.#noteRequest();
-    this.#restore();
+    // An element that is added back has resumed with its work.
+    if (!detachedState) {
+      this.#noteRequest();
+      this.#restore();
+    }
 
     this.#listeners = new AbortController();
     const { signal } = this.#listeners;

@@ -78,3 +78,9 @@ export function originOf(address, base) {
     return undefined;
   }
 }
+
+// The attributes that can hold a link.
+export const LINK_ATTRIBUTES = ["state", "example", "puzzle"];
+
+/** @param {HTMLElement} element */
+export const linkInAttributes = (element) => LINK_ATTRIBUTES.map((name) => element.getAttribute(name) ?? "").join(" ");

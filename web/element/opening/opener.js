@@ -1,12 +1,12 @@
 // Opens an element's content: an example, a scenario, a recording or a trace.
 //
 // The request comes from the element's attributes (`openInitialContent` and `reset`), or from a link or a file of the
-// reader's.
+// reader's. The rest of the element asks `isLoading` whether the author's content has yet to open.
 //
 // Opening takes two steps. This class fetches or unpacks the content and hands it to the playground. The playground
-// later reports the outcome in a notice, for which `notices.js` calls `onSettled` or `abandon`. Requests can overlap,
-// so they are numbered, and content that arrives after a later request is dropped. `reset` skips both steps for content
-// that it has opened before.
+// later reports the outcome in a notice, for which `notices.js` calls `onSettled` or `onAbandoned`. Requests can
+// overlap, so they are numbered, and content that arrives after a later request is dropped. `reset` skips both steps
+// for content that it has opened before.
 //
 // The "playground" is the WebAssembly program. Its `change(name, value)` applies an attribute's value and returns
 // whether it could. The "failure table" is a panel that shows how the cluster copes with each outage of its zones.
@@ -18,7 +18,7 @@ import { saveChoice } from "../full-page/choices.js";
 import { decodeFile } from "./encoding.js";
 import { addEntry as addHistoryEntry } from "../full-page/history.js";
 import { parseLink, repairLink } from "./link-parser.js";
-import { playsOpening, requestedContent } from "../api/options.js";
+import { requestedContent } from "../api/options.js";
 import { exampleOrigin, formatScenarioFile, pack, parseScenarioFile, unpack } from "./scenario.js";
 import { downloadScript, tooLarge } from "./script-file.js";
 import { openClass, openEditor } from "../full-page/teaching.js";
@@ -26,6 +26,8 @@ import { openTraceUrl } from "./traces.js";
 import { wordsOf } from "../words.js";
 
 /** @typedef {"opened" | "failed" | "abandoned"} Outcome */
+/** @typedef {import("./request.js").Request} Request */
+/** @typedef {import("../web.js").Playground} Playground */
 
 // The fragment of a link to a puzzle, an example or a recording.
 const LINK_FRAGMENT = /#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g;
@@ -33,7 +35,6 @@ const LINK_FRAGMENT = /#(?:puzzle=|example=|v\d+\.)[\w.&=-]*\w/g;
 export class Opener {
   // The open example and its step, as in `split-vote&step=2`.
   example = "";
-  hasTrace = false;
   /**
    * The open trace, encoded for a link. Empty if the trace is too long.
    * @type {string | undefined}
@@ -42,20 +43,15 @@ export class Opener {
   // The URL that the open trace was fetched from. Empty if it came from a file or was embedded in a link.
   traceUrl = "";
   /**
-   * Resolves when `reset` has finished opening its content.
+   * Resolves when the latest content that was loading has settled.
    * @type {Promise<Outcome>}
    */
-  resetOutcome = Promise.resolve("opened");
+  outcome = Promise.resolve("opened");
   /**
-   * Set only while a `reset` is pending.
-   * @type {((outcome: Outcome) => void) | undefined}
+   * Set while content is loading. Only a `reset` has a request, and only a removed element resumes.
+   * @type {{ resolve(outcome: Outcome): void, request?: Request, isResuming?: boolean } | undefined}
    */
-  #resolveReset;
-  /**
-   * The calls that wait for the pending `reset`.
-   * @type {{ call: () => void, onDropped: () => void }[]}
-   */
-  #waitingCalls = [];
+  #load;
   // The content that the attributes asked for last, as JSON.
   #requested = "";
   /**
@@ -92,71 +88,89 @@ export class Opener {
     return this.#instance.element.isConnected;
   }
 
-  /** Whether the content that the attributes ask for has yet to open. */
+  get hasTrace() {
+    return this.#instance.detachedState?.hasTrace ?? this.#instance.playground?.hasTrace() ?? false;
+  }
+
+  /** Whether the content that the author has asked for has yet to open. */
   get isLoading() {
-    return Boolean(this.#resolveReset);
+    return Boolean(this.#load);
   }
 
   /**
-   * Runs a call at once, or else as soon as the content that is loading has opened or failed.
-   * @param {() => void} call
-   * @param {() => void} onDropped Runs instead if that content is replaced first.
+   * Counts as loading until the playground reports an outcome.
+   * @param {{ request?: Request, isResuming?: boolean }} [about]
    */
-  afterLoading(call, onDropped = () => this.#warnAboutDroppedCall()) {
-    if (this.isLoading) this.#waitingCalls.push({ call, onDropped });
-    else call();
+  expectContent(about) {
+    if (!this.#load) this.outcome = new Promise((resolve) => (this.#load = { resolve, ...about }));
   }
 
-  #warnAboutDroppedCall() {
-    const warning = "A call had no effect, because the content that it was waiting for has been replaced.";
-    console.warn(`<raft-playground> ${warning}`, this.#instance.element);
+  /** @param {Outcome} outcome */
+  #endLoad(outcome) {
+    if (this.#load?.request) this.#load.request.isOver = true;
+    this.#load?.resolve(outcome);
+    this.#load = undefined;
   }
 
-  /** Opens content that a newly started playground cannot open by itself. Returns whether there is any. */
+  /** Opens content that a newly started playground cannot open by itself. */
   openInitialContent() {
-    const { element, detachedState, isPage } = this.#instance;
-    this.#requested = JSON.stringify(requestedContent(element));
+    const { element, isPage } = this.#instance;
+    const wanted = requestedContent(element);
+    this.#requested = JSON.stringify(wanted);
     this.#isHighlightDue = element.hasAttribute("highlight") && !this.#instance.options().highlight;
-
-    // An element that was removed from the page and put back reopens what it showed before.
-    if (detachedState) {
-      // A scenario that is too long for a link has no ID to open it by, so it comes from the attributes again.
-      const lacksId = detachedState.snapshot.example?.id === "";
-      if (lacksId) return this.#openFirstOf(requestedContent(element));
-      return this.#openFirstOf({ trace: detachedState.trace, ...parseLink(`#example=${detachedState.example}`) });
-    }
 
     // On the full page, an example in the URL overrides the one in the attributes.
     const example = isPage && linkedExample();
-    const wanted = requestedContent(element);
-    return this.#openFirstOf(example ? { ...wanted, example } : wanted);
+    const isOpening = this.#openFirstOf(example ? { ...wanted, example } : wanted);
+    if (isOpening) this.expectContent();
   }
 
   /**
-   * Restarts from the state that the attributes describe.
-   * @param {import("../web.js").Playground} playground
+   * Reopens what a removed element has shown.
+   * @type {(playground: Playground, visit: string) => void}
    */
-  reset(playground) {
-    const { element } = this.#instance;
+  resumeVisit(playground, visit) {
+    this.#beginResuming();
+    playground.restoreVisit(visit);
+    if (!playground.isLoading()) this.onSettled("recording");
+  }
+
+  /** @param {string} address A result of `traceAddress`. */
+  resumeTrace(address) {
+    this.#beginResuming();
+    this.#openTraceSource(address);
+  }
+
+  #beginResuming() {
+    this.#isHighlightDue = this.#instance.element.hasAttribute("highlight");
+    this.#opensTable = false;
+    this.expectContent({ isResuming: true });
+  }
+
+  /**
+   * Restarts from the state that the attributes have described.
+   * @type {(playground: Playground, request: Request) => void}
+   */
+  reset(playground, request) {
     this.cancel();
-    if (!element.hasAttribute("autoplay")) playground.pause();
+    if (!this.#instance.element.hasAttribute("autoplay")) playground.pause();
     // The old errors don't apply to the new cluster.
     playground.report("", "");
     this.#isHighlightDue = true;
     this.#opensTable = false;
 
-    this.resetOutcome = new Promise((resolve) => (this.#resolveReset = resolve));
-    const wanted = requestedContent(element);
+    this.expectContent({ request });
+    const wanted = request.content;
     const isKnown = JSON.stringify(wanted) === this.#requested;
     this.#requested = JSON.stringify(wanted);
     const reopened = isKnown && this.#reopen(playground, wanted);
     if (reopened) this.onSettled(reopened);
-    else if (!this.#openFirstOf(wanted)) this.#startCluster(playground, wanted.code, isKnown);
+    else if (!this.#openFirstOf(wanted)) this.#startCluster(playground, request, isKnown);
   }
 
   /**
    * Returns to the start of content that the playground still has. Returns the content's kind if it has.
-   * @param {import("../web.js").Playground} playground
+   * @param {Playground} playground
    * @param {ReturnType<typeof requestedContent>} wanted
    */
   #reopen(playground, wanted) {
@@ -189,32 +203,31 @@ export class Opener {
 
   /**
    * Starts the cluster from a recording or a seed.
-   * @param {import("../web.js").Playground} playground
-   * @param {string | undefined} linkedCode
+   * @param {Playground} playground
+   * @param {Request} request
    * @param {boolean} isKnown Whether the recording has been requested before. Only a new one may open in the background.
    */
-  #startCluster(playground, linkedCode, isKnown) {
-    const { element } = this.#instance;
-    const code = linkedCode ?? element.getAttribute("state");
-    const seed = element.getAttribute("seed") ?? "";
+  #startCluster(playground, { content, state, seed, playsOpening }, isKnown) {
+    const code = content.code ?? state;
     const isValid = code ? playground.openCode(code, !isKnown) : playground.change("seed", seed);
-    if (playsOpening(element) && playground.startOpening()) this.#autoplay();
+    if (playsOpening && playground.startOpening()) this.#autoplay();
     if (!playground.isLoading()) this.onSettled(isValid ? "recording" : undefined);
   }
 
-  /** Gives up whatever is still loading, because an API call or a link is about to replace the cluster. */
+  /** Gives up whatever is still loading, because the caller is about to replace the cluster. */
   cancel() {
     this.#instance.playground?.cancelLoading();
-    this.abandon();
-  }
-
-  /** Stops waiting for whatever is still loading. Unlike `cancel`, it does not tell the playground to stop. */
-  abandon() {
     this.#latestRequest++;
     this.#isHighlightDue = false;
-    this.#resolveReset?.("abandoned");
-    this.#resolveReset = undefined;
-    for (const { onDropped } of this.#waitingCalls.splice(0)) onDropped();
+    this.#endLoad("abandoned");
+  }
+
+  /** Called when the reader has replaced the cluster, and the playground has given up what was loading. */
+  onAbandoned() {
+    this.#latestRequest++;
+    this.#isHighlightDue = false;
+    this.#endLoad("abandoned");
+    if (this.#instance.isReady) this.#instance.calls.drop();
     this.#instance.onContentSettled();
   }
 
@@ -274,20 +287,14 @@ export class Opener {
     if (kind && this.#isHighlightDue) this.applyHighlight();
 
     // Only content that `reset` asked for starts at the position in the attributes.
-    const resolveReset = this.#resolveReset;
-    if (!resolveReset) return;
-    this.#resolveReset = undefined;
-    if (kind) this.goToStart();
-    resolveReset(kind ? "opened" : "failed");
-    this.#instance.savedWork.onReset(Boolean(kind));
-    for (const { call } of this.#waitingCalls.splice(0)) {
-      try {
-        call();
-      } catch (reason) {
-        // The caller has long returned.
-        this.#instance.dispatch("error", { message: /** @type {Error} */ (reason).message });
-      }
+    const request = this.#load?.request;
+    this.#endLoad(kind ? "opened" : "failed");
+    if (request) {
+      if (kind) this.goToStart(request.start);
+      const isStillRequested = this.#requested === JSON.stringify(requestedContent(this.#instance.element));
+      this.#instance.savedWork.onReset(Boolean(kind) && isStillRequested);
     }
+    this.#instance.onContentSettled();
   }
 
   /** Applies the attribute `highlight`, which can use the names of the open content. */
@@ -299,37 +306,37 @@ export class Opener {
 
   /** Applies the attributes `speed` and `autoplay` to a trace that has just opened. */
   #startTrace() {
-    const { element, playground, detachedState } = this.#instance;
-    this.hasTrace = true;
+    const { element, playground } = this.#instance;
     if (this.#trace) this.#trace.hasOpened = true;
     const speed = element.getAttribute("speed");
     if (speed) playground?.change("speed", speed);
     // Autoplay is for the trace in the attribute, and does not start over when the element is put back in the page.
-    if (element.hasAttribute("autoplay") && element.getAttribute("trace") && !detachedState) {
+    if (element.hasAttribute("autoplay") && element.getAttribute("trace") && !this.#load?.isResuming) {
       playground?.seek(0);
       playground?.play();
     }
   }
 
-  /** Goes to the `step` and the time `at` in the attributes, and opens the failure table if requested. */
-  goToStart() {
+  /**
+   * Goes to a step and a time, and opens the failure table if requested.
+   * @param {import("./start.js").Start} start
+   */
+  goToStart({ step, at, hasSrc, hasState }) {
     const { element, playground, isPage } = this.#instance;
     // A URL's fragment decides whether the table opens. Without a fragment, a query that sets up zones opens it.
     const urlAsksForTable = isPage && (location.hash ? linksToTable() : queryOptions().has("zones"));
     if (urlAsksForTable || element.hasAttribute("failure-table")) playground?.change("failure-table", "true");
 
     // A figure with a `src` or a placeholder image starts paused at its first caption, instead of playing up to it.
-    const isStill = (element.hasAttribute("src") || this.#instance.shadow.poster) && !element.hasAttribute("autoplay");
-    const step = element.getAttribute("step");
+    const isStill = (hasSrc || this.#instance.shadow.poster) && !element.hasAttribute("autoplay");
     if (step) playground?.change("step", step);
     else if (isStill && playground?.summary().playing) playground.change("step", "1");
 
-    const at = element.getAttribute("at");
     const hasMoved = at && playground?.change("at", at);
     if (!element.hasAttribute("autoplay")) {
       // Otherwise an example would keep playing to its next caption.
       if (hasMoved) playground?.pause();
-    } else if (!isPage && (step || element.hasAttribute("state"))) {
+    } else if (!isPage && (step || hasState)) {
       // A step and a shared moment open paused. The full page always has `autoplay`, so there they stay paused.
       this.#autoplay();
     }
@@ -377,7 +384,7 @@ export class Opener {
     }
 
     const hasLink = Boolean(example ?? code);
-    if (hasLink) this.openLesson(text);
+    if (hasLink) this.#instance.enqueue("replacement", () => this.openLesson(text));
     return hasLink;
   }
 
@@ -386,7 +393,7 @@ export class Opener {
    * @param {string} link
    */
   openLesson(link) {
-    this.#instance.whenReady(() => this.#instance.playground?.openLesson(`#${repairLink(link)}`));
+    this.#instance.playground?.openLesson(`#${repairLink(link)}`);
   }
 
   /** Opens the class list, in which a teacher checks the links that students have handed in. */
@@ -413,7 +420,7 @@ export class Opener {
 
   /** @param {import("../web.js").ClassFile} file */
   openClassList(file) {
-    this.#instance.whenReady(() => openClass(this.#instance, file));
+    this.#instance.enqueue("action", () => openClass(this.#instance, file));
   }
 
   /**
@@ -422,9 +429,9 @@ export class Opener {
    */
   openRecording(code, opensTable = false) {
     this.#opensTable = opensTable;
-    this.#instance.whenReady(() => {
+    this.#instance.enqueue("replacement", (playground) => {
       this.cancel();
-      this.#instance.playground?.openCode(code, /* mayTakeTime */ true);
+      playground.openCode(code, /* mayTakeTime */ true);
       this.#openLinkedTable();
     });
   }

@@ -125,9 +125,8 @@ export async function imageOf(instance, { attributes, hasTask, isPuzzle, linkWit
  * @returns {Promise<Blob>}
  */
 export async function makeFile(instance, method, options) {
-  await instance.inTurn(() => {});
   // Copy the history first, because the cluster keeps playing while the script loads.
-  const clip = instance.requirePlayground().clip();
+  const clip = await instance.resultOf("question", (playground) => playground.clip());
   try {
     const makers = await loadScript("clip.js");
     return await makers[method](clip, options);

@@ -69,9 +69,8 @@ export const withoutSolutions = (element, fragment) =>
  * @param {import("../lifecycle.js").Lifecycle} instance
  * @param {string} example
  */
-export function currentLink({ element, opener, detachedState }, example, keepsSolution = false) {
-  // An element that has been removed from the document keeps its trace in `detachedState`.
-  if (opener.hasTrace || detachedState?.trace) return traceLink(opener);
+export function currentLink({ element, opener }, example, keepsSolution = false) {
+  if (opener.hasTrace) return traceLink(opener);
   return clusterLink(element, subjectOf(element, example, keepsSolution));
 }
 

@@ -213,6 +213,6 @@ impl App {
         for action in position.actions(example) {
             self.on_intent(ctx, Intent::Act(action));
         }
-        self.due_notices.example_opened = true;
+        self.due_notices.example_opened.set(true);
     }
 }

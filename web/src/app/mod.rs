@@ -155,7 +155,7 @@ pub(crate) struct App {
 #[derive(Default)]
 struct DueNotices {
     /// An example has opened since the last render.
-    example_opened: bool,
+    example_opened: Cell<bool>,
     /// The script has asked to be told about the next render.
     rendered: bool,
 }
@@ -261,7 +261,8 @@ impl Component for App {
         // Notify only after the render, because an element that is waiting for an example becomes visible when
         // notified.
         self.sync_example_to_address(&ctx.props().script);
-        if std::mem::take(&mut self.due_notices.example_opened) {
+        // The user's changes to the example may still be replaying.
+        if !self.is_loading() && self.due_notices.example_opened.take() {
             ctx.props().script.notify("opened", &"example");
         }
 
@@ -342,6 +343,10 @@ impl App {
         RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player)
     }
 
+    pub(crate) fn has_trace(&self) -> bool {
+        self.trace.borrow().is_some()
+    }
+
     pub(crate) fn scene(&self) -> &Scene {
         &self.drawing.scene
     }
@@ -414,6 +419,12 @@ impl App {
         self.is_visit_cancelled.set(false);
         self.errands.script.cancel();
         self.examples.cancel_pending();
+    }
+
+    /// Like [`App::cancel_loading`], for a script that has stopped waiting. A late notice would end its next wait.
+    pub(crate) fn cancel_loading_for_script(&self) {
+        self.cancel_loading();
+        self.due_notices.example_opened.set(false);
     }
 
     /// Prepares for a different history: closes the trace, and forgets what the reader did and how far time had run.

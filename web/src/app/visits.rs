@@ -54,8 +54,11 @@ impl App {
         }
     }
 
-    /// Serializes what the page shows, for [`App::restore_visit`] to read.
+    /// Serializes what the page shows, for [`App::restore_visit`] to read. Empty for a trace, which is not saved.
     pub(crate) fn visit(&self) -> String {
+        if self.has_trace() {
+            return String::new();
+        }
         let scene = self.player().scene();
         self.visit_of(&scene)
     }

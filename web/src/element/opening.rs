@@ -77,6 +77,12 @@ impl Playground {
         self.with_app(App::is_loading) == Some(true)
     }
 
+    /// Whether a trace is shown instead of a cluster.
+    #[wasm_bindgen(js_name = hasTrace)]
+    pub fn has_trace(&self) -> bool {
+        self.with_app(App::has_trace) == Some(true)
+    }
+
     /// Plays a scenario and opens it as an example. A missing `text` means that the link is damaged.
     #[wasm_bindgen(js_name = playScenario)]
     pub fn play_scenario(&self, text: Option<String>, target: &Target) {
@@ -108,7 +114,7 @@ impl Playground {
     /// Gives up the example, trace or recording that is still loading.
     #[wasm_bindgen(js_name = cancelLoading)]
     pub fn cancel_loading(&self) {
-        self.with_app(App::cancel_loading);
+        self.with_app(App::cancel_loading_for_script);
     }
 
     /// Shows why the script could not load the requested file.
@@ -120,7 +126,7 @@ impl Playground {
 
     // Visits: what the page shows, as text for a reload or the browser's history.
 
-    /// Serializes what the page shows, for an entry in the browser's history.
+    /// Serializes what the page shows, for an entry in the browser's history or a removed element.
     pub fn visit(&self) -> String {
         queue::run_now();
         self.with_app(App::visit).unwrap_or_default()
