@@ -93,27 +93,6 @@ test("a reload keeps the visit although the example moved on as it began", async
   await expect.poll(() => playground.snapshot()).toMatchObject({ example: { step: 1 } });
 });
 
-test("a second reload keeps a long history that the first is still replaying", async ({ page }) => {
-  const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=200");
-  await playground.call("seek", 20_000_000);
-  await playground.call("crash", 2);
-  const { traceHash } = await playground.snapshot();
-
-  // Stall the first reload's replay. It schedules each slice of work through a `MessagePort`, so drop those messages.
-  await page.addInitScript(() => {
-    if (sessionStorage.getItem("has-stalled")) return;
-    sessionStorage.setItem("has-stalled", "yes");
-    MessagePort.prototype.postMessage = () => {};
-    let now = Date.now();
-    Date.now = () => (now += 20);
-  });
-  await reload(page, playground);
-  expect((await playground.snapshot()).traceHash, "the replay has not finished").not.toBe(traceHash);
-
-  await reload(page, playground);
-  await expect.poll(async () => (await playground.snapshot()).traceHash).toBe(traceHash);
-});
-
 test("Back from another page of the playground keeps the last click", async ({ page }) => {
   const playground = await Playground.openPaused(page);
   await playground.shape(2).click();

@@ -196,6 +196,29 @@ isolated("a history whose return was canceled is still in the tab's history", as
   await expect.poll(state).toBe(own);
 });
 
+isolated("a second reload keeps a long history that the first is still replaying", async ({ page }) => {
+  const playground = await Playground.openPaused(page, "index.html?seed=7&writes-per-second=200");
+  await playground.call("seek", 20_000_000);
+  await playground.call("crash", 2);
+  const code = await playground.call("getState");
+
+  // Stall the first reload's replay. It schedules each slice of work through a `MessagePort`, so drop those messages.
+  await page.addInitScript(() => {
+    if (sessionStorage.getItem("has-stalled")) return;
+    sessionStorage.setItem("has-stalled", "yes");
+    MessagePort.prototype.postMessage = () => {};
+    let now = Date.now();
+    Date.now = () => (now += 20);
+  });
+  await page.reload();
+  await playground.ready();
+  expect(await playground.call("getState"), "the replay has not finished").not.toBe(code);
+
+  await page.reload();
+  await playground.ready();
+  await expect.poll(() => playground.call("getState")).toBe(code);
+});
+
 isolated("saving the editor's clip can be canceled", async ({ page }) => {
   const playground = await Playground.openPaused(page, "index.html#example=split-vote");
   const button = (name) => playground.host.locator(".editor").getByRole("button", { name, exact: true });
