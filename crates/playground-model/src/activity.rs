@@ -72,11 +72,11 @@ impl LogTail {
         }
     }
 
-    /// The index of the last entry if that is a write, not counting the no-ops after it.
-    pub fn latest_write(&self) -> Option<u64> {
-        let mut newest_first = (1..=self.last_index).rev().zip(self.entries.iter().rev());
-        let (index, entry) = newest_first.find(|(_, entry)| !entry.is_no_op())?;
-        entry.is_write().then_some(index)
+    /// The writes that the log ends with, newest first and with their indexes. No-ops are skipped.
+    pub fn latest_writes(&self) -> impl Iterator<Item = (u64, &EntryView)> {
+        let newest_first = (1..=self.last_index).rev().zip(self.entries.iter().rev());
+        let commands = newest_first.filter(|(_, entry)| !entry.is_no_op());
+        commands.take_while(|(_, entry)| entry.is_write())
     }
 
     pub fn get(&self, index: u64) -> Option<&EntryView> {

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use playground_model::{EntryView, Layer, LogTail, Scene, TAIL_ENTRIES, Target};
+use playground_model::{EntryView, Layer, LogTail, Scene, TAIL_ENTRIES, Target, prose};
 use playground_text::logs;
 
 use super::entry::{Chip, PADDING, chip_size_min};
@@ -30,7 +30,7 @@ const BLOCK_SIZE: [f64; 2] = [10.0, 21.0];
 pub(super) struct Columns {
     /// The index in the first column.
     pub(super) first: u64,
-    /// Where indexes are left out after the first column, which then holds the example's subject.
+    /// Where indexes are left out after the first column, which then holds the example's subject or an earlier write.
     pub(super) gap: Option<u64>,
     /// `None` for an index that is left out, or has only hidden no-ops.
     spans: Vec<Option<ColumnSpan>>,
@@ -116,7 +116,7 @@ impl Picture {
     pub(super) fn choose_columns(&self, scene: &Scene) -> Columns {
         let mut last = scene.activity.last_index();
         let style = self.column_style(scene);
-        let mut widths = self.fitting_column_widths(scene, last, &style, 0.0);
+        let mut widths = self.fitting_column_widths(scene, last, &style, self.tray_room());
         // If the entries that a caption points at are all out of sight, the trays end with them instead.
         let pointed = scene.current_stop().and_then(|stop| stop.entries.iter().copied().max());
         if let Some(pointed) = pointed
@@ -124,16 +124,44 @@ impl Picture {
             && indexes_back_from(last).skip(widths.len()).any(|index| index == pointed)
         {
             last = pointed;
-            widths = self.fitting_column_widths(scene, last, &style, 0.0);
+            widths =
+                self.fitting_column_widths(scene, last, &style, self.room_until(last, scene.activity.last_index()));
         }
         let gap = self.pin_subject(scene, last, &style, &mut widths);
         style.with_widths(last, widths, gap)
     }
 
-    /// The columns of one tray that ends at the index `last`, in the style of the `shared` ones.
-    pub(super) fn columns_until(&self, scene: &Scene, last: u64, shared: &Columns) -> Columns {
-        let widths = self.fitting_column_widths(scene, last, shared, 0.0);
-        shared.with_widths(last, widths, None)
+    /// The indexes of the writes that a tray has to show, newest first. In a wide picture, those are its latest two if
+    /// their values fit, unless the caption is about an earlier one. Short writes always share their columns.
+    pub(super) fn due_writes(&self, scene: &Scene, tail: &LogTail, style: &Columns) -> Vec<u64> {
+        if !style.writes.are_long || style.are_blocks {
+            return Vec::new();
+        }
+        let (mut indexes, entries): (Vec<u64>, Vec<&EntryView>) = tail.latest_writes().take(2).unzip();
+        let named = subject(scene).filter(|(_, label)| {
+            let stop = scene.current_stop();
+            stop.is_some_and(|stop| prose::names(&stop.text, label))
+        });
+        let is_about_earlier = named.is_some_and(|(named, _)| indexes.iter().all(|&index| named < index));
+        if !self.ring.spec.is_wide() || is_about_earlier || !entries.iter().all(|entry| self.fits_in_pair(entry)) {
+            indexes.truncate(1);
+        }
+        indexes
+    }
+
+    /// The columns of one tray that ends with the first of its `due` writes, in the style of the `shared` ones. Dots
+    /// replace the no-ops before that write if they would leave no room for the other.
+    pub(super) fn columns_of_writes(&self, scene: &Scene, tail: &LogTail, due: &[u64], shared: &Columns) -> Columns {
+        let last = due[0];
+        let room = self.room_until(last, tail.last_index);
+        let mut widths = self.fitting_column_widths(scene, last, shared, room);
+        let mut gap = None;
+        if let Some(&previous) = due.get(1)
+            && let Some(pinned) = self.widths_after_pinned(scene, previous, last, shared, room)
+        {
+            (widths, gap) = (pinned, Some(previous + 1));
+        }
+        shared.with_widths(last, widths, gap)
     }
 
     /// The columns of one tray that begins at the index `first`, in the style of the `shared` ones.
@@ -160,28 +188,57 @@ impl Picture {
         }
     }
 
-    /// Gives the example's subject the first column, if it would scroll out of the trays. That must leave room
-    /// for the newest entry and for those that the caption points at. Returns the first index that is left out for it.
+    /// Gives the example's subject the first column, if it would scroll out of the trays. That must leave room for the
+    /// entries that the caption points at, and for the longest logs' due writes. Returns the first index that is left
+    /// out for it.
     fn pin_subject(&self, scene: &Scene, last: u64, style: &Columns, widths: &mut Vec<Option<f64>>) -> Option<u64> {
-        let label = scene.cast()?.subject.as_deref()?;
-        let has_subject = |&index: &u64| entries_at(scene, index).any(|entry| &*entry.label == label && !entry.is_copy);
-        let subject = indexes_back_from(scene.activity.last_index()).find(has_subject)?;
-        let is_compacted = scene.activity.tails.iter().any(|tail| tail.compacted_index >= subject);
+        let (subject, _) = subject(scene)?;
+        let tails = &scene.activity.tails;
+        let is_compacted = tails.iter().any(|tail| tail.compacted_index >= subject);
         if subject + widths.len() as u64 > last || is_compacted {
             return None;
         }
-        let width = self.width_at_index(scene, subject, style);
-        let mut pinned = self.fitting_column_widths(scene, last, style, width + GAP + dots_width_before(subject));
-        let left_out = subject + 1..=last - pinned.len() as u64;
-        let hides_pointed = scene
+        let room = self.room_until(last, scene.activity.last_index());
+        let pinned = self.widths_after_pinned(scene, subject, last, style, room)?;
+        let is_left_out = |index: u64| {
+            let width = last.checked_sub(index).and_then(|back| pinned.get(back as usize));
+            width.is_some_and(Option::is_none) && !scene.hides_index(index)
+        };
+        let pointed = scene
             .current_stop()
-            .is_some_and(|stop| stop.entries.iter().any(|index| left_out.contains(index)));
-        if pinned.is_empty() || hides_pointed {
+            .into_iter()
+            .flat_map(|stop| stop.entries.iter().copied());
+        let longest = tails.iter().filter(|tail| tail.last_index == last);
+        let due = longest.flat_map(|tail| self.due_writes(scene, tail, style));
+        if pointed.chain(due).any(is_left_out) {
             return None;
         }
-        pinned.extend(left_out.map(|_| None).chain([Some(width)]));
         *widths = pinned;
         Some(subject + 1)
+    }
+
+    /// Like [`Picture::fitting_column_widths`], but ends with the index `first`, and leaves out others to make room for
+    /// it. `None` if it fits anyway, or would leave no room for the index `last`.
+    fn widths_after_pinned(
+        &self,
+        scene: &Scene,
+        first: u64,
+        last: u64,
+        style: &Columns,
+        room: f64,
+    ) -> Option<Vec<Option<f64>>> {
+        let reaches_first = |widths: &[Option<f64>]| first + widths.len() as u64 > last;
+        if reaches_first(&self.fitting_column_widths(scene, last, style, room)) {
+            return None;
+        }
+        let width = self.width_at_index(scene, first, style);
+        let mut widths = self.fitting_column_widths(scene, last, style, room - width - GAP - dots_width_before(first));
+        if widths.is_empty() {
+            return None;
+        }
+        widths.resize((last - first) as usize, None);
+        widths.push(Some(width));
+        Some(widths)
     }
 
     /// Decides how entries look, which their widths depend on. The result has no columns yet.
@@ -194,10 +251,8 @@ impl Picture {
         }
     }
 
-    /// The widths of the columns that fit into a tray, from index `last` backward. A hidden column has none.
-    fn fitting_column_widths(&self, scene: &Scene, last: u64, style: &Columns, reserved: f64) -> Vec<Option<f64>> {
-        let has_later = last < scene.activity.last_index();
-        let room = self.tray_room() - reserved - if has_later { DOTS_WIDTH } else { 0.0 };
+    /// The widths of the columns that fit into `room`, from index `last` backward. A hidden column has none.
+    fn fitting_column_widths(&self, scene: &Scene, last: u64, style: &Columns, room: f64) -> Vec<Option<f64>> {
         let has_labels = self.ring.detail > Detail::Mini && !style.are_blocks;
         let label_width = self.ring.metrics().note.width(&self.localize(&logs::snapshot())) + SNAPSHOT_PADDING;
         let mut widths = Vec::new();
@@ -243,6 +298,11 @@ impl Picture {
         self.ring.card_width - 2.0 * GAP - 2.0 * BORDER
     }
 
+    /// The room for columns that end at the index `last`. If the log goes on, dots take a part of it.
+    fn room_until(&self, last: u64, log_end: u64) -> f64 {
+        self.tray_room() - if last < log_end { DOTS_WIDTH } else { 0.0 }
+    }
+
     /// The width of a column that holds only this entry.
     pub(super) fn column_width(&self, entry: &EntryView, columns: &Columns) -> f64 {
         let width_max = if entry.is_write() {
@@ -285,6 +345,14 @@ impl Picture {
         let chip = self.column_chip(entry, self.ring.detail, columns, slot.width + SLACK);
         chip.widened(slot.width)
     }
+}
+
+/// The index and the label of the example's subject, if it is among the last entries.
+fn subject(scene: &Scene) -> Option<(u64, &str)> {
+    let label = scene.cast()?.subject.as_deref()?;
+    let has_subject = |&index: &u64| entries_at(scene, index).any(|entry| &*entry.label == label && !entry.is_copy);
+    let index = indexes_back_from(scene.activity.last_index()).find(has_subject)?;
+    Some((index, label))
 }
 
 /// The indexes that can get a column, newest first.

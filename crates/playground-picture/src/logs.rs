@@ -248,11 +248,9 @@ impl Picture {
 
 /// Whether some trays end with their own latest write, so that entries in the same place have different indexes.
 fn have_different_columns(trays: &[Tray]) -> bool {
-    let mut ends = trays
-        .iter()
-        .filter(|tray| tray.compared.is_none())
-        .map(|tray| tray.columns.last());
-    ends.next().is_some_and(|first| ends.any(|end| end != first))
+    let shown = |tray: &Tray| (tray.columns.first, tray.columns.last());
+    let mut ranges = trays.iter().filter(|tray| tray.compared.is_none()).map(shown);
+    ranges.next().is_some_and(|first| ranges.any(|range| range != first))
 }
 
 /// A placeholder for an entry that this server does not have.

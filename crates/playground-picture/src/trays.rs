@@ -2,7 +2,7 @@
 //!
 //! All trays share their [`Columns`], unless that would leave out what one of them has to show. A tray begins with a
 //! compared entry for as long as the comparison is shown. Long writes leave room for few columns, so a tray can also
-//! end with its own latest write.
+//! end with its own latest writes.
 
 use std::borrow::Cow;
 
@@ -44,8 +44,7 @@ impl Picture {
     }
 
     pub(super) fn trays<'a>(&self, scene: &'a Scene, columns: &'a Columns) -> Vec<Tray<'a>> {
-        let shows_latest_writes =
-            columns.writes.are_long && !columns.are_blocks && self.pointed_at(scene).first_index().is_none();
+        let points_at_index = self.pointed_at(scene).first_index().is_some();
         let tray = |(server, tail): (u64, &'a LogTail)| {
             let comparison = scene.staging.comparison.map(|(comparison, _)| comparison);
             let compared = comparison.and_then(|comparison| comparison.index_in(server));
@@ -63,14 +62,19 @@ impl Picture {
                 let tail = tail_from(scene, server, index)?;
                 tray.columns = Cow::Owned(self.columns_from(index, &tail, columns, tray.area));
                 tray.tail = Cow::Owned(tail);
-            } else if shows_latest_writes
-                && compared.is_none()
-                && let Some(index) = tail.latest_write()
-                && tray.slot(index).is_none()
-                && !scene.hides_index(index)
-            {
-                tray.columns = Cow::Owned(self.columns_until(scene, index, columns));
-                tray.has_slots = true;
+            } else if compared.is_none() && !points_at_index {
+                let due = self.due_writes(scene, tail, columns);
+                let shown = |columns: &Columns| {
+                    let has_slot = |&&index: &&u64| columns.slot(tray.area, index).is_some();
+                    due.iter().take_while(has_slot).count()
+                };
+                if shown(columns) < due.len() {
+                    let own = self.columns_of_writes(scene, tail, &due, columns);
+                    if shown(&own) > shown(columns) {
+                        tray.columns = Cow::Owned(own);
+                        tray.has_slots = true;
+                    }
+                }
             }
             Some(tray)
         };

@@ -66,7 +66,7 @@ impl Picture {
     pub(super) fn write_width_max(&self, entry: &EntryView, style: &TrayLabels) -> f64 {
         let value_width = self.value_width(entry);
         let prefers_pairs = self.ring.spec.is_wide() || style.labels.named_key().is_some();
-        if prefers_pairs && value_width <= self.pair_room() / 2.0 {
+        if prefers_pairs && self.fits_in_pair(entry) {
             style.paired_width.max(value_width).min(self.lone_width())
         } else if self.ring.spec.is_wide() && value_width > self.lone_width() && style.labels.iter().nth(1).is_some() {
             // The value is cut anyway, so it leaves room for the one before it.
@@ -74,6 +74,11 @@ impl Picture {
         } else {
             self.lone_width()
         }
+    }
+
+    /// Whether a write's whole value leaves half of a tray to another write.
+    pub(super) fn fits_in_pair(&self, entry: &EntryView) -> bool {
+        self.value_width(entry) <= self.pair_room() / 2.0
     }
 
     /// The other writes that a label has to be told from, unless it fits whole and needs no comparison.

@@ -79,18 +79,22 @@ fn problems_in_ring(session: &mut Session, size: (f64, f64), lang: Lang) -> Vec<
         },
     ));
 
-    let has_conflict = scene.logs.iter().any(|log| !log.differing.is_empty());
+    // With short data, the subject keeps its column, even at the cost of a shorter log's last entry.
+    let has_subject = scene.cast().is_some_and(|cast| cast.subject.is_some());
+    let is_subject_first = has_subject && scene.write_labels().all(|label| is_within_digits(label, 6));
     let mut latest_looks: Vec<(&str, Vec<String>)> = Vec::new();
     for (server, tail) in (1..).zip(&scene.activity.tails) {
         let mut chips = tray(&picture, &marks, server);
         chips.retain(|lines| lines.len() > 1 || lines.iter().any(|line| !line.starts_with('T')));
         let writes: Vec<&EntryView> = tail.entries.iter().rev().filter(|entry| entry.is_write()).collect();
         let values: Vec<&str> = writes.iter().map(|entry| value_of(&entry.label)).collect();
-        // Where the logs differ, the columns that they share show the difference instead.
-        let is_like_others = tail.last_index == scene.activity.last_index() && !has_conflict;
-        let are_two_due =
-            size.0 >= ARTICLE_WIDTH && is_like_others && values.iter().take(2).all(|value| is_within_digits(value, 7));
-        for value in values.iter().take(if are_two_due { 2 } else { 1 }) {
+        let are_two_due = size.0 >= ARTICLE_WIDTH && values.iter().take(2).all(|value| is_within_digits(value, 7));
+        let is_exempt = is_subject_first && tail.last_index < scene.activity.last_index();
+        for value in values
+            .iter()
+            .take(if are_two_due { 2 } else { 1 })
+            .filter(|_| !is_exempt)
+        {
             if is_within_digits(value, 10) && !chips.iter().any(|lines| has_value(&lines[0], value)) {
                 problems.push(format!("S{server} does not show {value}: {chips:?}"));
             }

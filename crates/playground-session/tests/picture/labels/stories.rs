@@ -103,8 +103,8 @@ pub(super) fn script(random: &mut Random, writes: &[Write]) -> String {
         panic!("a story has two writes");
     };
     let commit = |write: &Write, client: &str| {
-        let write = write.in_script();
-        format!("+1 ms: write {write} by {client} to the leader\nwhen {client} was told {write}: say: Done.")
+        let (label, write) = (write.label(), write.in_script());
+        format!("+1 ms: write {write} by {client} to the leader\nwhen {client} was told {write}: say: {label} is done.")
     };
     lines.extend(earlier.iter().map(|write| commit(write, "c1")));
     let election = "when S2 has committed an entry of its term: say: A new leader.";
