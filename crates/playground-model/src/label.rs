@@ -107,10 +107,18 @@ pub fn operation(operation: &Operation) -> Rc<str> {
 }
 
 /// Cuts a label short for a sentence. The lines about a request and its answer have it in full.
+///
+/// A write keeps its name in all sentences, whatever is written later. So instead of the part that tells it from the
+/// others, a label that is cut gets a checksum.
 pub fn brief(label: &str) -> Rc<str> {
     /// Counting bytes allows fewer Chinese characters, which are wider.
     const BYTES_MAX: usize = 64;
-    Labels::default().fit(label, |text| text.len() <= BYTES_MAX).into()
+    if label.len() <= BYTES_MAX {
+        return label.into();
+    }
+    let checksum = format!(" #{:06x}", crc32fast::hash(label.as_bytes()) >> 8);
+    let cut = Labels::default().fit(label, |text| text.len() + checksum.len() <= BYTES_MAX);
+    (cut + &checksum).into()
 }
 
 /// A read's label on the ring, which says how it is read.
@@ -224,7 +232,7 @@ mod tests {
     fn only_a_long_label_is_cut_short() {
         assert_eq!(
             &*brief("/registry/coordination.k8s.io/leases/kube-system/kube-scheduler=node-2"),
-            "…/coordination.k8s.io/leases/kube-system/kube-scheduler=node-2"
+            "…/leases/kube-system/kube-scheduler=node-2 #0c6453"
         );
         assert_eq!(&*brief("x=一二三四五六七八九十"), "x=一二三四五六七八九十");
     }

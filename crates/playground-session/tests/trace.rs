@@ -63,6 +63,21 @@ fn count_servers(scene: &Scene, membership: Membership) -> usize {
 }
 
 #[test]
+fn huge_values_that_differ_only_in_the_middle_get_different_labels() {
+    let padding = "A".repeat(1_000);
+    let line = |server: &str, replicas: u32| {
+        let value = format!("put /spec {padding}{replicas}{padding}");
+        format!(r#"{{"t":1,"server":"{server}","term":1,"log":[{{"term":1,"value":"{value}"}}]}}"#) + "\n"
+    };
+    let mut viewer = open(&(line("a", 3) + &line("b", 5) + &line("c", 3))).expect("a trace");
+    viewer.update(Action::SeekTo { us: u64::MAX });
+    let scene = viewer.scene();
+    let labels: Vec<_> = scene.logs.iter().map(|log| log.entry(1).unwrap().label).collect();
+    assert_ne!(labels[0], labels[1]);
+    assert_eq!(labels[0], labels[2]);
+}
+
+#[test]
 fn a_trace_opens_at_its_first_violation_with_the_causes() {
     let mut viewer = open(&trace_of("persist-vote")).expect("a trace");
     let scene = viewer.scene();

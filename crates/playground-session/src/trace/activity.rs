@@ -66,7 +66,7 @@ pub(super) fn entry_view(run: &PreparedRun, id: EntryId, state: EntryState) -> E
     let entry = run.history.entry(id);
     EntryView {
         term: entry.term.unwrap_or(0),
-        label: entry_label(entry),
+        label: entry_label(&run.history, id),
         change: None,
         state,
         differs: false,

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use playground_model::{LogEntries, LogEntry, LogRow, RecordedLog};
 use playground_text::Arg;
-use raft_trace_check::{Entry, EntryId, History, Log, Server, State};
+use raft_trace_check::{EntryId, History, Log, Server, State};
 
 use super::PreparedRun;
 use super::ring::authority;
@@ -75,16 +75,16 @@ impl SharedLogs {
 }
 
 /// An entry's label, which is empty if the trace does not report the entry's content. Labels are measured in every
-/// frame, so a huge value loses its middle. The tooltip shows all of it.
-pub(super) fn entry_label(entry: &Entry) -> Rc<str> {
+/// frame, so a huge value loses its middle, and gets a number that tells it from the others. The tooltip shows all of it.
+pub(super) fn entry_label(history: &History, id: EntryId) -> Rc<str> {
     const END_BYTES: usize = 128;
-    let value = &*entry.value;
+    let value = &*history.entry(id).value;
     if value.len() <= 2 * END_BYTES {
         return value.into();
     }
     let start = &value[..value.floor_char_boundary(END_BYTES)];
     let end = &value[value.ceil_char_boundary(value.len() - END_BYTES)..];
-    format!("{start}…{end}").into()
+    format!("{start}…{end} #{}", id.0).into()
 }
 
 /// The indexes at which the leader has a different entry, among the last [`COMPARED_ENTRIES`] that both logs have.
@@ -105,11 +105,11 @@ impl RecordedLog for TraceEntries {
 
     fn get(&self, offset: usize) -> Option<LogEntry> {
         let index = self.log.base() + 1 + offset as u64;
-        let entry = self.history.entry(self.log.get(index)?);
+        let id = self.log.get(index)?;
         Some(LogEntry {
             change: None,
-            term: entry.term.unwrap_or(0),
-            label: entry_label(entry),
+            term: self.history.entry(id).term.unwrap_or(0),
+            label: entry_label(&self.history, id),
             committed: index <= self.commit,
             durable: true,
             is_copy: false,

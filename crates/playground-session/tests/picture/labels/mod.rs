@@ -296,6 +296,19 @@ fn a_conditional_write_says_whether_it_had_an_effect() {
 }
 
 #[test]
+fn long_writes_that_differ_only_in_the_middle_have_different_names_in_sentences() {
+    let padding = "a".repeat(60);
+    let script = format!(
+        "version: 2\ntitle: Tokens\nservers: 3\nleader: S1\n\
+         at 0 ms: write token={padding}1{padding}\n+100 ms: write token={padding}2{padding}\n+100 ms: say: Done."
+    );
+    let mut session = session_at_stop(example(&script).unwrap(), 0);
+    session.update(Action::GoToStop(0));
+    let log = &session.scene().logs[0].entries;
+    assert_ne!(log.name(2).unwrap(), log.name(3).unwrap());
+}
+
+#[test]
 fn a_sequence_diagram_has_the_values_of_long_writes() {
     let key = "/registry/leases/kube-system/kube-controller-manager";
     let script = format!(
