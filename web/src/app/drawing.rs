@@ -353,6 +353,8 @@ impl App {
         }
         if Rc::ptr_eq(&self.player().scene(), &self.drawing.scene) {
             self.drawing.phase = Phase::Shown;
+            // The seek may have rendered every part at once.
+            self.after_logs_render(&Rc::clone(&self.drawing.scene));
         } else {
             frames::after_yew(ctx.link().callback(|()| Msg::RenderNextPart));
         }
