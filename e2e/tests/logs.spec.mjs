@@ -49,10 +49,11 @@ const waitForRedraw = (page) =>
 /** The indexes of the columns that are wholly in sight, and of those that are cut. Runs in the page. */
 function columnsInSight({ shadowRoot }) {
   const boxOf = (selector) => shadowRoot.querySelector(`.logs ${selector}`).getBoundingClientRect();
+  const cover = parseFloat(getComputedStyle(shadowRoot.querySelector(".logs .filler"), "::before").width) || 0;
   const columns = { whole: [], cut: [] };
   for (const header of shadowRoot.querySelectorAll(".logs th.index")) {
     const { left, right, width } = header.getBoundingClientRect();
-    const inSight = Math.min(right, boxOf(".filler").left) - Math.max(left, boxOf(".corner").right);
+    const inSight = Math.min(right, boxOf(".filler").left - cover) - Math.max(left, boxOf(".corner").right);
     if (inSight > 2) columns[inSight > width - 2 ? "whole" : "cut"].push(Number(header.textContent));
   }
   return columns;
@@ -68,6 +69,39 @@ test("the table shows whole columns and the newest entry at any width @firefox",
     await expect
       .poll(() => playground.host.evaluate(columnsInSight), `${width} px`)
       .toEqual({ whole: expect.arrayContaining([6]), cut: [] });
+  }
+});
+
+test("columns are as wide as their long writes need, and whole wherever the table rests @firefox", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await playground.host.evaluate((element) => {
+    element.seek(1_000_000);
+    for (let nth = 0; nth < 180; nth++) {
+      if (nth % 3 === 2) element.write("offset", String(4_194_304_000 + nth));
+      else element.write("n", String(nth % 10));
+      element.seek(1_060_000 + nth * 60_000);
+    }
+    element.seek(13_000_000);
+  });
+  const inSight = () => playground.host.evaluate(columnsInSight);
+  await expect.poll(inSight).toEqual({ whole: expect.arrayContaining([181]), cut: [] });
+  const widthOf = async (server, index) => (await playground.entry(server, index).boundingBox()).width;
+  expect(await widthOf(1, 180)).toBeLessThan(0.6 * (await widthOf(1, 181)));
+  expect(await widthOf(2, 180)).toBe(await widthOf(1, 180));
+
+  const scroller = scrollerOf(playground);
+  const length = () => scroller.evaluate(({ scrollWidth }) => scrollWidth);
+  const lengthAtEnd = await length();
+  for (const distance of [130, 170, 900, 6_000, 3_000, 20_000]) {
+    const [firstBefore] = (await inSight()).whole;
+    await scroller.evaluate((table, left) => table.scrollBy({ left }), -distance);
+    const atRest = async () => {
+      const { whole, cut } = await inSight();
+      return { hasMoved: whole[0] < firstBefore, cut };
+    };
+    await expect.poll(atRest, `${distance} px further`).toEqual({ hasMoved: true, cut: [] });
+    expect(await playground.host.evaluate(blankWidth)).toBeLessThan(3);
+    expect(Math.abs((await length()) - lengthAtEnd), "the spacers are exact").toBeLessThan(3);
   }
 });
 

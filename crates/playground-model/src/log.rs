@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Arg, logs, story};
+use playground_text::{Arg, Locale, logs, story};
 use raft_core::{Index, Log};
 use raft_sim::{FailedWrites, kv};
 
@@ -252,6 +252,14 @@ pub struct LogEntry {
 }
 
 impl LogEntry {
+    /// The label, or the words for a membership change.
+    pub fn text(&self, locale: Locale) -> Rc<str> {
+        match self.change {
+            Some(change) => change.text().text(locale).into(),
+            None => Rc::clone(&self.label),
+        }
+    }
+
     /// The label, if it is that of a client's write.
     pub fn write_label(self) -> Option<Rc<str>> {
         let is_write = self.change.is_none() && !matches!(&*self.label, "" | label::NO_OP_LABEL);

@@ -83,7 +83,7 @@ pub use rules::rules_still;
 pub use shape::{Dash, Label, Pen, Shape};
 pub use sheet::Caption;
 pub use still::{Arrangement, Still};
-pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SPAN_HEIGHT, height as table_height};
+pub use table::{CELL_HEIGHT, LARGE_CELL_HEIGHT, SHORT_WRITE_EMS_MAX, SPAN_HEIGHT, height as table_height};
 
 use playground_model::zones::ZoneView;
 use playground_model::{EffectKind, Highlight, Layer, Layers, Scene, Symbol};

@@ -27,6 +27,7 @@ use playground_model::table::{Pointer, TableStyle};
 use playground_model::{EntryState, EntryView, Layer, LogRow, Role, Scene, ServerView};
 use playground_text::logs;
 
+pub use self::grid::SHORT_WRITE_EMS_MAX;
 use self::grid::{COLUMN_MAX, Grid};
 use self::states::WIDTH_FOR_STATES;
 use super::entry::Chip;
@@ -164,9 +165,7 @@ impl Picture {
         let rows = self.table_rows(scene, TableStyle::Pointers);
         let grid = self.lay_out_grid(scene, &rows, left, width_max - left - MARGIN - states_width);
 
-        // The grid may have left out columns. Showing them all takes one for each index up to the last.
-        let columns = grid.indexes.last().copied().unwrap_or(0) as f64;
-        let needed = left + grid.column_width * columns + NAME_ROOM + states_width + MARGIN;
+        let needed = left + grid.whole_width + NAME_ROOM + states_width + MARGIN;
         // A narrower table would lose its column for the state machines.
         let width_min = if states_width > 0.0 { WIDTH_FOR_STATES } else { 0.0 };
         needed.max(width_min).min(width_max).ceil()
@@ -222,12 +221,12 @@ impl Picture {
 
     /// Whether every entry in the grid still fits its column after growing by [`ENLARGEMENT`].
     fn fits_large_labels(&self, scene: &Scene, rows: &[Row], grid: &Grid) -> bool {
-        let mut entries = rows
-            .iter()
-            .flat_map(|row| grid.indexes.iter().filter_map(|&index| entry_view(row.log, index)));
-        entries.all(|entry| {
-            ENLARGEMENT * self.table_chip(scene, &entry, &grid.labels, COLUMN_MAX).width() <= grid.column_width - GAP
-        })
+        let fits = |row: &Row, index: u64| {
+            let chip = self.table_chip(scene, &entry_view(row.log, index)?, &grid.labels, COLUMN_MAX);
+            Some(ENLARGEMENT * chip.width() <= grid.cell(index, row.top)?.width)
+        };
+        rows.iter()
+            .all(|row| grid.indexes.iter().all(|&index| fits(row, index) != Some(false)))
     }
 
     /// Draws one block across the columns that a snapshot has replaced.
@@ -272,7 +271,7 @@ impl Picture {
                 chip = self.quieted(chip, &entry);
             }
             if has_large_labels {
-                chip.size = [grid.column_width - LARGE_CELL_GAP, cell.height].map(tenths);
+                chip.size = [cell.width + GAP - LARGE_CELL_GAP, cell.height].map(tenths);
                 for (_, font) in &mut chip.lines {
                     *font = font.scaled(ENLARGEMENT);
                 }

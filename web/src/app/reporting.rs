@@ -113,7 +113,7 @@ impl App {
         let root = self.root.element();
         let highlighted = self.drawing.picture.pointed_at(scene).first_index();
         let Some(root) = root else { return };
-        let needs_measuring = self.panels.log_scroll.after_render(&root, &scene.logs, highlighted);
+        let needs_measuring = self.panels.log_scroll.after_render(&root, highlighted);
         if needs_measuring {
             self.ui.send(Intent::LogsScrolled);
         }

@@ -1,13 +1,12 @@
 //! Chooses which columns of the log table are rendered.
 //!
 //! The [`Extent`] is the range of log indexes that have a column. The [`Viewport`] is the table's scroll position and
-//! width, counted in columns, which are all equally wide. Together they give the [`Columns`] to render.
+//! width, counted in columns. Together they give the [`Columns`] to render.
 
 use std::cell::Cell;
 
 use playground_session::model::LogRow;
 
-use super::fit::Fit;
 use crate::ui::recycled_keys::RecycledKeys;
 
 /// The table has at least this many columns, even if all logs are empty. With more, a phone would show only empty ones.
@@ -50,17 +49,8 @@ impl Default for Viewport {
 }
 
 impl Viewport {
-    /// The viewport of a table that is scrolled by `left_px`.
-    pub(super) fn new(fit: Fit, left_px: i32, at_end: bool) -> Viewport {
-        if at_end {
-            Viewport::anchored_to_end(fit.columns)
-        } else {
-            Viewport::anchored_to_start((f64::from(left_px) / fit.column_px).round() as i32, fit.columns)
-        }
-    }
-
     /// A table that is scrolled to its end. Columns are counted from the end, so new ones do not change the viewport.
-    fn anchored_to_end(columns_that_fit: i32) -> Viewport {
+    pub(super) fn anchored_to_end(columns_that_fit: i32) -> Viewport {
         Viewport {
             at_end: true,
             skipped: 0,
@@ -73,7 +63,7 @@ impl Viewport {
 
     /// A table that the user has scrolled back. With 10 columns scrolled past and room for 9, for example, it skips
     /// 1 step (4 columns) and renders 6 steps (24 columns).
-    fn anchored_to_start(scrolled_past: i32, columns_that_fit: i32) -> Viewport {
+    pub(super) fn anchored_to_start(scrolled_past: i32, columns_that_fit: i32) -> Viewport {
         // Start one step before the first visible column.
         let skipped_steps = scrolled_past / STEP - 1;
         let rendered_steps = columns_that_fit / STEP + SPARE_STEPS;
@@ -97,10 +87,8 @@ impl Viewport {
         let from = first + before;
         let to = last.min(from + self.rendered - 1);
         Columns {
-            before,
             from,
             to,
-            after: last - to,
             visible_from: if self.at_end {
                 (to + 1).saturating_sub(self.readable_at_end)
             } else {
@@ -111,14 +99,11 @@ impl Viewport {
     }
 }
 
-/// The rendered columns are those of the log indexes `from..=to`. `before` and `after` count the columns that are left
-/// out on each side.
+/// The rendered columns are those of the log indexes `from..=to`.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Columns {
-    pub(crate) before: u64,
     pub(crate) from: u64,
     pub(crate) to: u64,
-    pub(crate) after: u64,
     /// The first log index that is in sight.
     pub(crate) visible_from: u64,
     pub(crate) keys: RecycledKeys,
@@ -135,7 +120,7 @@ impl Columns {
 #[derive(Clone, Copy, Default, PartialEq)]
 pub(super) struct Extent {
     pub(super) first: u64,
-    last: u64,
+    pub(super) last: u64,
 }
 
 impl Extent {

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use playground_session::model::LogRow;
+use playground_session::model::table::write_labels;
 use playground_session::palette::term_class;
 use playground_text::{Locale, logs as words, story};
 use yew::prelude::*;
@@ -25,7 +26,9 @@ pub(crate) fn view(logs: &Rc<[LogRow]>, highlighted: &[u64], locale: Locale) -> 
 
     let latest: Vec<u64> = (last.saturating_sub(LATEST_SHOWN) + 1..=last).collect();
     let indices = if highlighted.is_empty() { &latest } else { highlighted };
-    let labels = ColumnLabels::of_width(logs, indices, LABEL_EMS_MAX);
+    // The cells grow with their labels, which therefore stay on one line.
+    let has_long_writes = false;
+    let labels = ColumnLabels::new(LABEL_EMS_MAX, has_long_writes, write_labels(logs, indices));
     let table = html! {
         <table class={classes!("few-entries", (logs.len() > SERVERS_WITH_VALUES).then_some("crowded"))}>
             <thead>

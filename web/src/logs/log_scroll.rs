@@ -13,21 +13,25 @@
 //! Measure and scroll the table only after it has fully rendered. Yew yields after 16 ms, and new headers over old rows
 //! would look as if the user had scrolled back.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
 use playground_session::model::LogRow;
 use web_sys::Element;
 
 use super::columns::{Columns, Extent, Viewport};
-use super::fit::{Fit, snap};
+use super::fit::{Fit, full_column_px, snap};
 use super::focus::{FocusedEntry, move_focus_from_end_button, scroll_focus_into_view};
+use super::widths::{Layout, Widths};
 use super::{SCROLLER, check_result};
 use crate::ui::dom;
 use crate::ui::recycled_keys::RecycledKeys;
 
 /// Scrolling back by less than this still counts as being at the end. It is less than the narrowest column.
 const NEAR_END_PX: i32 = 16;
+/// Two measurements of one width differ by less than this.
+const SAME_WIDTH_PX: f64 = 0.1;
 /// Scrolling has ended after this long without a scroll event. Older Safari versions have no `scrollend` event.
 const SCROLL_END_MS: u32 = 120;
 
@@ -35,6 +39,8 @@ const SCROLL_END_MS: u32 = 120;
 pub(crate) struct LogScroll {
     /// The first and last column as of the last render.
     extent: Extent,
+    /// The columns' widths, and what they were computed for.
+    widths: RefCell<(Rc<Widths>, Rc<[LogRow]>, Layout)>,
     /// The last measurements.
     fit: Fit,
     /// Aligns the columns once scrolling has ended. Replacing the timer cancels it.
@@ -65,9 +71,19 @@ impl LogScroll {
         self.viewport.at_end
     }
 
-    /// The columns to render. `has_spare_column` adds a column for the longest log's next entry.
-    pub(crate) fn columns(&self, logs: &[LogRow], has_spare_column: bool) -> Columns {
-        self.viewport.columns(Extent::of(logs, has_spare_column), &self.keys)
+    /// The columns to render, and the widths of all columns.
+    pub(crate) fn columns(&self, logs: &Rc<[LogRow]>, layout: Layout) -> (Columns, Rc<Widths>) {
+        let (widths, known_logs, known_layout) = &mut *self.widths.borrow_mut();
+        if !Rc::ptr_eq(logs, known_logs) || layout != *known_layout {
+            *widths = Rc::new(Widths::new(logs, layout));
+            *known_logs = Rc::clone(logs);
+            *known_layout = layout;
+        }
+        (self.viewport.columns(widths.extent, &self.keys), Rc::clone(widths))
+    }
+
+    fn widths(&self) -> Rc<Widths> {
+        Rc::clone(&self.widths.borrow().0)
     }
 
     /// Call this before a render that may recycle cells. The first entry noted is kept until the render ends, because
@@ -99,15 +115,16 @@ impl LogScroll {
         let to_end_px = scroller.scroll_width() - scroller.client_width() - left_px;
         let stays_at_end = to_end_px <= 1 || self.end_px.is_some_and(|end_px| left_px >= end_px);
         let at_end = stays_at_end || to_end_px < NEAR_END_PX;
-        let Some(fit) = Fit::apply(&scroller) else {
+        let widths = self.widths();
+        let Some(fit) = Fit::apply(&scroller, &widths) else {
             return false;
         };
-        self.viewport = Viewport::new(fit, left_px, at_end);
+        self.viewport = fit.viewport(&widths, left_px, at_end);
         if stays_at_end {
             // Follow the end, which moves right when the window narrows. `at_end` is not enough here: it also holds
             // near the end, and would pull back a user who is slowly scrolling away.
             scroll_to_end(&scroller);
-        } else if left_px != self.left_px || (fit.column_px - self.fit.column_px).abs() > f64::EPSILON {
+        } else if left_px != self.left_px || (fit.column_px - self.fit.column_px).abs() > SAME_WIDTH_PX {
             let is_forward = at_end || left_px > self.left_px;
             let scroller = scroller.clone();
             self.snap_timer = Some(Timeout::new(SCROLL_END_MS, move || snap(&scroller, is_forward)));
@@ -147,14 +164,14 @@ impl LogScroll {
 
     /// Restores the focus and updates the scroll position after a render. `highlighted` is the first highlighted log
     /// index, if any. Returns whether the caller has to call [`LogScroll::measure`].
-    pub(crate) fn after_render(&mut self, root: &Element, logs: &[LogRow], highlighted: Option<u64>) -> bool {
+    pub(crate) fn after_render(&mut self, root: &Element, highlighted: Option<u64>) -> bool {
         self.restore_focus(root);
 
         let scroller = self.attach_scroller(root);
-        let has_spare_column = true;
-        let extent = Extent::of(logs, has_spare_column);
+        let widths = self.widths();
+        let extent = widths.extent;
         // Any render can change the width of a label, a heading or a state machine.
-        let fit = scroller.as_ref().and_then(Fit::apply);
+        let fit = scroller.as_ref().and_then(|scroller| Fit::apply(scroller, &widths));
         let has_changed = self.extent != extent || fit.is_some_and(|fit| fit != self.fit);
         self.extent = extent;
         if let Some(scroller) = &scroller {
@@ -168,7 +185,7 @@ impl LogScroll {
             self.highlighted = highlighted;
             // The end may have been at an offset before the highlight's.
             self.end_px = None;
-            scroll_to_column(scroller, highlighted.map(|index| index.saturating_sub(extent.first)));
+            scroll_to_column(scroller, &widths, highlighted);
             return true;
         }
         if has_changed
@@ -208,11 +225,13 @@ impl LogScroll {
     }
 }
 
-/// Scrolls so that the `nth` column is the second one in sight, as far as possible. `None` scrolls to the end.
-fn scroll_to_column(scroller: &Element, nth: Option<u64>) {
-    let width = dom::find(scroller, "th.index").map_or(0.0, |column| dom::layout_size(&column).0);
-    match nth {
-        Some(nth) => scroller.set_scroll_left((nth.saturating_sub(1) as f64 * width) as i32),
+/// Scrolls so that an index has the second column in sight, as far as possible. `None` scrolls to the end.
+fn scroll_to_column(scroller: &Element, widths: &Widths, index: Option<u64>) {
+    match index {
+        Some(index) => {
+            let scrolled_past = widths.extent.first..index.saturating_sub(1).min(widths.extent.last);
+            scroller.set_scroll_left((widths.sum(scrolled_past) * full_column_px(scroller, widths)) as i32);
+        }
         None => scroll_to_end(scroller),
     }
 }

@@ -10,12 +10,13 @@ mod columns;
 pub(crate) mod few_entries;
 mod fit;
 pub(crate) mod focus;
-pub(crate) mod label;
+mod label;
 pub(crate) mod log_scroll;
 mod pointers;
 mod row;
 mod state;
 pub(crate) mod table_key;
+pub(crate) mod widths;
 
 use std::rc::Rc;
 
@@ -26,8 +27,8 @@ use yew::prelude::*;
 
 use crate::logs::columns::Columns;
 use crate::logs::focus::index_of;
-use crate::logs::label::ColumnLabels;
 use crate::logs::log_scroll::scroll_to_end;
+use crate::logs::widths::Widths;
 use crate::ui::{Intent, Ui, dom};
 
 /// The selector for the table's scroll container.
@@ -56,6 +57,7 @@ pub(crate) struct Props {
     /// Whether a no-op shows only its term, unless it is highlighted or pointed at.
     pub(crate) has_quiet_no_ops: bool,
     pub(crate) columns: Columns,
+    pub(crate) widths: Rc<Widths>,
     /// Whether the table is scrolled to its last column. If not, it shows a button that scrolls there.
     pub(crate) at_end: bool,
     /// Whether an entry shows only its term, as in the paper's figures, so that whole logs can be compared.
@@ -74,7 +76,7 @@ pub(crate) fn view(props: &Props) -> Html {
     let Props { logs, servers, ui, .. } = props;
     let (indexes, hidden_columns): (Vec<u64>, Vec<u64>) =
         (props.columns.from..=props.columns.to).partition(|&index| !props.omissions.hides_column(logs, index));
-    let labels = Rc::new(ColumnLabels::new(logs, &indexes, props.is_narrow, ui.locale));
+    let labels = Rc::new(props.widths.labels(logs, &indexes));
     let rows = logs
         .iter()
         .zip(servers.iter())
@@ -84,7 +86,7 @@ pub(crate) fn view(props: &Props) -> Html {
         "scroller",
         props.is_terms_only.then_some("terms-only"),
         props.is_narrow.then_some("narrow"),
-        (labels.has_long_writes && !props.is_terms_only).then_some("long-writes"),
+        props.widths.has_long_writes.then_some("long-writes"),
         (!props.at_end).then_some("scrolled-back"),
         (props.style != TableStyle::Pointers).then_some("large-cells"),
         (props.style == TableStyle::CommitSpan).then_some("with-span")
@@ -99,7 +101,7 @@ pub(crate) fn view(props: &Props) -> Html {
             }
             <div
                 {class}
-                data-label-ems={labels.ems.to_string()}
+                data-label-ems={props.widths.label_ems.to_string()}
                 tabindex="0"
                 role="group"
                 aria-label={controls::logs().text(ui.locale)}
@@ -122,7 +124,9 @@ pub(crate) fn view(props: &Props) -> Html {
 }
 
 fn header(props: &Props, indexes: &[u64]) -> Html {
-    let Props { columns, ui, .. } = props;
+    let Props {
+        columns, widths, ui, ..
+    } = props;
     let term_legend = if props.is_terms_only {
         logs::numbers_are_terms()
     } else {
@@ -136,7 +140,12 @@ fn header(props: &Props, indexes: &[u64]) -> Html {
     let heading = |&index: &u64| {
         let is_highlighted = props.highlight.has(Target::Index(index));
         let class = classes!("index", is_highlighted.then_some("spot-column"));
-        html! { <th key={columns.keys.key(index)} {class} scope="col" data-column={index.to_string()}>{ index }</th> }
+        html! {
+            <th key={columns.keys.key(index)} {class} scope="col" data-column={index.to_string()}>
+                if widths.has_long_writes { { strut(widths.share(index)) } }
+                { index }
+            </th>
+        }
     };
     html! {
         <tr>
@@ -146,18 +155,18 @@ fn header(props: &Props, indexes: &[u64]) -> Html {
                     <small aria-hidden="true">{ term_legend.text(ui.locale) }</small>
                 }
             </th>
-            { spacer(columns.before) }
+            <td class="left-out">{ strut(widths.sum(widths.extent.first..columns.from)) }</td>
             <>{ for indexes.iter().map(heading) }</>
-            { spacer(columns.after) }
+            <td class="left-out">{ strut(widths.sum(columns.to + 1..widths.extent.last + 1)) }</td>
             <td class="filler"></td>
             <th class="state" scope="col">{ state_heading.text(ui.locale) }</th>
         </tr>
     }
 }
 
-/// A spacer for the columns that are not rendered. One `em` is the width of a column.
-fn spacer(columns: u64) -> Html {
-    html! { <td class="left-out"><svg width={format!("{columns}em")} height="1" aria-hidden="true" /></td> }
+/// Makes its cell as wide as this many full columns.
+fn strut(columns: f64) -> Html {
+    html! { <svg class="strut" width={format!("{columns:.4}em")} height="1" aria-hidden="true" /> }
 }
 
 /// The index under the pointer or the focus.

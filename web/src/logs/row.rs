@@ -16,11 +16,11 @@ use playground_session::model::{
 };
 use playground_session::palette::term_class;
 use playground_session::session::Action;
-use playground_text::{Text, logs, picture, sequence};
+use playground_text::{Text, logs, sequence};
 use yew::prelude::*;
 
 use super::columns::Columns;
-use super::label::ColumnLabels;
+use super::label::{ColumnLabels, remark};
 use super::{Props, check_result, pointers, state};
 use crate::ring::server::role_class;
 use crate::ui::{Part, Ui};
@@ -321,18 +321,12 @@ fn entry_view(entry: &LogEntry, index: u64, props: &RowProps) -> Html {
     let is_quiet = props.has_quiet_no_ops && &*entry.label == NO_OP_LABEL && !is_asked_for;
     let title = entry_tooltip(entry, index, differs, props);
     let tabindex = if is_tab_stop { "0" } else { "-1" };
-    let two_lines = props
-        .labels
-        .two_line_view(entry, locale)
-        .filter(|_| !props.is_terms_only);
-    let content = two_lines.unwrap_or_else(|| {
+    let content = props.labels.two_line_view(entry, locale).unwrap_or_else(|| {
         html! {
             <>
                 if !is_quiet { { props.labels.view(entry, locale) } }
-                if entry.is_copy && !props.is_terms_only {
-                    <small>{ picture::retried().text(locale) }</small>
-                } else if let Some(conditional) = entry.conditional.filter(|_| !props.is_terms_only) {
-                    <small>{ conditional.text().text(locale) }</small>
+                if let Some(remark) = remark(entry).filter(|_| !props.is_terms_only) {
+                    <small>{ remark.text(locale) }</small>
                 } else if term > 0 {
                     <small class="of-term">{ term }</small>
                 }

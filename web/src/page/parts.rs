@@ -90,8 +90,14 @@ pub(super) fn subtitle(page: &Page) -> Option<Line> {
 
 pub(super) fn logs(page: &Page) -> Part {
     let layers = page.table_layers();
-    let has_spare_column = needs_spare_column(page, layers);
-    let columns = page.panels.log_scroll.columns(&page.scene.logs, has_spare_column);
+    let layout = logs::widths::Layout {
+        has_spare_column: needs_spare_column(page, layers),
+        is_narrow: is_table_narrow(page),
+        is_terms_only: page.scene.cluster.shows_only_terms,
+        omissions: page.appearance.omissions,
+        locale: page.ui.locale,
+    };
+    let (columns, widths) = page.panels.log_scroll.columns(&page.scene.logs, layout);
     // Beside the table, the ring is too small for words on its entries.
     let is_main_picture =
         !page.appearance.pictures().has(PartSet::RING) || page.appearance.has_logs_on_stage(page.scene);
@@ -113,11 +119,12 @@ pub(super) fn logs(page: &Page) -> Part {
         pointed: page.panels.pointed_index,
         highlight: page.picture.pointed_at(page.scene),
         columns,
+        widths,
         at_end: page.panels.log_scroll.is_at_end(),
         crashes_servers: page.is_lone_table() && !page.appearance.is_readonly && page.scene.trace.is_none(),
         shows_comparisons: is_main_picture,
-        is_narrow: is_table_narrow(page),
-        is_terms_only: page.scene.cluster.shows_only_terms,
+        is_narrow: layout.is_narrow,
+        is_terms_only: layout.is_terms_only,
         ui: page.ui.clone(),
     };
     Part::new(logs::view, props)
@@ -138,7 +145,7 @@ fn needs_spare_column(page: &Page, layers: Layers) -> bool {
         || page.appearance.has_logs_on_stage(page.scene)
         || page.scene.cluster.shows_only_terms;
     let has_next_index = layers.has(Layer::Progress) && !page.appearance.omissions.hides_pointer(PointerKind::Next);
-    has_next_index && (points_past_end || !is_tight) && !logs::label::has_long_writes(&page.scene.logs)
+    has_next_index && (points_past_end || !is_tight) && !logs::widths::has_long_writes(&page.scene.logs)
 }
 
 /// Whether the table's headings and state machines give way to the entries: on a phone, and beside the ring if the

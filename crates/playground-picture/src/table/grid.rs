@@ -3,17 +3,19 @@
 //! The table has a row for each server and a column for each log index. A row can have *pointers*: labeled marks below
 //! its cells, such as commitIndex and nextIndex. Lengths are in pixels.
 //!
-//! All columns are equally wide. If the logs don't fit, the table shows their ends, unless an earlier index is
-//! highlighted.
+//! With short writes, all columns are equally wide. With long ones, each is only as wide as its entries need. If the logs
+//! don't fit, the table shows their ends, unless an earlier index is highlighted.
 
 use playground_model::label::Labels;
 use playground_model::table::write_labels;
-use playground_model::{Scene, Target};
+use playground_model::{EntryView, Scene, Target};
 
 use super::{CELL_HEIGHT, GAP, MARGIN, NAME_ROOM, Row, entry_view};
 use crate::Picture;
-use crate::layout::Rect;
+use crate::layout::{Rect, ems};
 
+/// In a table, a write is *long* if it is wider than this many times its font size.
+pub const SHORT_WRITE_EMS_MAX: f64 = 5.0;
 /// The minimum and maximum column width.
 const COLUMN_MIN: f64 = 46.0;
 pub(super) const COLUMN_MAX: f64 = 176.0;
@@ -35,10 +37,12 @@ pub(super) struct Grid {
     /// The first column's left edge. The rows' headings are to the left of it.
     pub(super) left: f64,
     cell_height: f64,
-    /// Includes the gap after the cell.
-    pub(super) column_width: f64,
     /// The index in each column, ascending.
     pub(super) indexes: Vec<u64>,
+    /// The width of each column, with the gap after its cells.
+    widths: Vec<f64>,
+    /// The width that showing every index would take.
+    pub(super) whole_width: f64,
     /// The writes in those columns.
     pub(super) labels: Labels,
 }
@@ -47,8 +51,12 @@ impl Grid {
     /// The rectangle of a log index in the row whose cells begin at `top`. `None` if the index has no column.
     pub(super) fn cell(&self, index: u64, top: f64) -> Option<Rect> {
         let nth = self.indexes.binary_search(&index).ok()?;
-        let left = self.left + nth as f64 * self.column_width;
-        Some(Rect::new(left, top, self.column_width - GAP, self.cell_height))
+        let left = self.left + self.width_of_first(nth);
+        Some(Rect::new(left, top, self.widths[nth] - GAP, self.cell_height))
+    }
+
+    pub(super) fn width_of_first(&self, columns: usize) -> f64 {
+        self.widths[..columns].iter().sum()
     }
 
     /// The area to highlight for a target: a server's heading, a whole column or one cell. `None` if it is not shown.
@@ -92,61 +100,105 @@ impl Picture {
         let column_width = self
             .grid_column_width(scene, rows, width_to_fit_all)
             .min(VALUE_COLUMN.max(width / 2.0).floor());
-        let count = ((width / column_width) as usize).max(1);
-        let indexes = self.grid_indexes(scene, last, count);
+        let has_long_writes = !scene.cluster.shows_only_terms
+            && latest_entries(rows).any(|entry| entry.is_write() && ems(&entry.label) > SHORT_WRITE_EMS_MAX);
+        let width_at = |index: u64| {
+            // A snapshot's block has words too.
+            if !has_long_writes || rows.iter().any(|row| row.log.first_index == index + 1) {
+                return column_width;
+            }
+            let entries = rows.iter().filter_map(|row| entry_view(row.log, index));
+            let needed = entries.map(|entry| self.needed_width(scene, &entry, column_width - GAP));
+            needed.fold(COLUMN_MIN, f64::max).ceil().min(column_width)
+        };
+
+        let indexes = self.grid_indexes(scene, last, width, width_at);
+        let widths: Vec<f64> = indexes.iter().copied().map(width_at).collect();
+        let left_out = indexes.last().map_or(0, |&last| last - indexes.len() as u64);
         Grid {
             left,
             cell_height: rows.first().map_or(CELL_HEIGHT, |row| row.cell_height),
-            column_width,
             labels: write_labels(&scene.logs, &indexes),
+            whole_width: widths.iter().sum::<f64>() + left_out as f64 * column_width,
             indexes,
+            widths,
         }
     }
 
-    /// Chooses the column width: starts from a minimum and widens it until the latest entries' labels fit, up to a
+    /// The width of a column for an entry whose chip is at most `chip_width_max` wide.
+    fn needed_width(&self, scene: &Scene, entry: &EntryView, chip_width_max: f64) -> f64 {
+        const LABEL_PADDING: f64 = 2.0;
+        self.table_chip(scene, entry, &Labels::default(), chip_width_max)
+            .width()
+            + GAP
+            + LABEL_PADDING
+    }
+
+    /// Chooses the greatest column width: starts from a minimum and widens it until the latest entries' labels fit, up to a
     /// maximum. Both limits depend on `width_to_fit_all`, the width at which every index would get a column, so that
     /// longer logs get narrower columns.
     fn grid_column_width(&self, scene: &Scene, rows: &[Row], width_to_fit_all: f64) -> f64 {
-        const LABEL_PADDING: f64 = 2.0;
         if scene.cluster.shows_only_terms {
             return width_to_fit_all.clamp(TERM_COLUMN_MIN, TERM_COLUMN_MAX);
         }
 
         let width_max = width_to_fit_all.clamp(SHORTENED_COLUMN, COLUMN_MAX);
         let mut width = width_to_fit_all.clamp(COLUMN_MIN, ROOMY_COLUMN);
-        for Row { log, .. } in rows {
-            let latest = (log.first_index..=log.last_index()).rev().take(MEASURED_ENTRIES);
-            for entry in latest.filter_map(|index| entry_view(log, index)) {
-                let (chip_width, _) = self.table_chip(scene, &entry, &Labels::default(), f64::INFINITY).size();
-                let needed = chip_width + GAP + LABEL_PADDING;
-                // A write's key can go below its value.
-                let limit = if entry.is_write() {
-                    WRITE_COLUMN.max(width_to_fit_all)
-                } else {
-                    needed
-                };
-                width = width.max(needed.min(limit));
-            }
+        for entry in latest_entries(rows) {
+            let needed = self.needed_width(scene, &entry, f64::INFINITY);
+            // A write's key can go below its value.
+            let limit = if entry.is_write() {
+                WRITE_COLUMN.max(width_to_fit_all)
+            } else {
+                needed
+            };
+            width = width.max(needed.min(limit));
         }
         width.min(width_max)
     }
 
-    /// Chooses at most `count` indexes to show, skipping those that the author hides.
+    /// Chooses the indexes whose columns fit into `width`, skipping those that the author hides.
     ///
-    /// With `last` = 20 and `count` = 5, these are 16 to 20. If index 8 is highlighted, they are 7 to 11 instead.
-    fn grid_indexes(&self, scene: &Scene, last: u64, count: usize) -> Vec<u64> {
+    /// With `last` = 20 and room for 5, these are 16 to 20. If index 8 is highlighted, they are 7 to 11 instead.
+    fn grid_indexes(&self, scene: &Scene, last: u64, width: f64, width_at: impl Fn(u64) -> f64) -> Vec<u64> {
         let omissions = scene.presentation().omissions;
         let is_shown = |&index: &u64| !omissions.hides_column(&scene.logs, index);
-        let mut first = (1..=last).rev().filter(is_shown).take(count).last().unwrap_or(1);
+        let mut indexes = fitting((1..=last).rev().filter(is_shown), width, &width_at);
+        indexes.reverse();
         if let Some(highlighted) = self.pointed_at(scene).first_index()
-            && highlighted < first
+            && indexes.first().is_some_and(|&first| highlighted < first)
         {
+            let from = |first: u64| fitting((first.max(1)..=last).filter(is_shown), width, &width_at);
             // If there is room, the entry before the highlight shows where the logs still agree.
-            let columns_before = u64::from(count > 2);
-            first = highlighted.saturating_sub(columns_before).max(1);
+            let with_previous = from(highlighted.saturating_sub(1));
+            return if with_previous.len() > 2 {
+                with_previous
+            } else {
+                from(highlighted)
+            };
         }
-        (first..=last).filter(is_shown).take(count).collect()
+        indexes
     }
+}
+
+/// The first of these indexes, and as many of the following as fit beside it.
+fn fitting(indexes: impl Iterator<Item = u64>, mut room: f64, width_at: impl Fn(u64) -> f64) -> Vec<u64> {
+    let mut chosen = Vec::new();
+    for index in indexes {
+        room -= width_at(index);
+        if room < 0.0 && !chosen.is_empty() {
+            break;
+        }
+        chosen.push(index);
+    }
+    chosen
+}
+
+fn latest_entries(rows: &[Row]) -> impl Iterator<Item = EntryView> {
+    rows.iter().flat_map(|Row { log, .. }| {
+        let latest = (log.first_index..=log.last_index()).rev().take(MEASURED_ENTRIES);
+        latest.filter_map(|index| entry_view(log, index))
+    })
 }
 
 /// The highest index that needs a column. A pointer can be past the end of every log.

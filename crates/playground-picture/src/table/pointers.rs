@@ -68,7 +68,7 @@ impl Picture {
             return Vec::new();
         }
         let start = Point::new(grid.left, bottom - SPAN_HEIGHT + 10.0);
-        let end = start + Point::new(columns as f64 * grid.column_width - GAP, 0.0);
+        let end = start + Point::new(grid.width_of_first(columns) - GAP, 0.0);
         let tick = Point::new(0.0, 5.0);
         let line = |from, to| Mark::curve(Curve::straight(from, to), Pen::new(INK, 1.3));
         let name = Glyph::plain_text(self.localize(&logs::committed_entries()), FONT, INK);

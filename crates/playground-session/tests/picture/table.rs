@@ -82,6 +82,23 @@ fn text(row: &[&Word]) -> String {
 }
 
 #[test]
+fn a_column_is_only_as_wide_as_its_long_writes_need() {
+    let centers = |first: &str, second: &str| {
+        let script = format!(
+            "servers: 3\nleader: S1\nat 0 ms: write {first}\n+100 ms: write {second}\n+100 ms: write {second}0\n\
+             +200 ms: say: Done."
+        );
+        let table = table(&script).unwrap();
+        ["1", "2", "3", "4"].map(|index| column(&table, index))
+    };
+    let [no_op, short, long, longer] = centers("epoch=7", "offset=104857600");
+    assert!(short - no_op < long - short && long - short < longer - long);
+
+    let [first, second, third, fourth] = centers("x=1", "x=20");
+    assert!((second - first - (fourth - third)).abs() < 0.5);
+}
+
+#[test]
 fn next_index_steps_back_in_its_own_row_even_past_the_end_of_a_log() {
     // The new leader had ten entries, so nextIndex starts at 11.
     let elected = table(&format!("{GIVEN_LOGS}when S1 leads: say: Elected.")).unwrap();
