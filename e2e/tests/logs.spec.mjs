@@ -72,17 +72,48 @@ test("the table shows whole columns and the newest entry at any width @firefox",
   }
 });
 
-test("columns are as wide as their long writes need, and whole wherever the table rests @firefox", async ({ page }) => {
-  const playground = await Playground.openPaused(page);
-  await playground.host.evaluate((element) => {
-    element.seek(1_000_000);
-    for (let nth = 0; nth < 180; nth++) {
+/** Makes the writes with these numbers, 60 ms apart. Every third is long. */
+function writeMixed(playground, from, to) {
+  const write = (element, [from, to]) => {
+    for (let nth = from; nth < to; nth++) {
+      element.seek(1_000_000 + nth * 60_000);
       if (nth % 3 === 2) element.write("offset", String(4_194_304_000 + nth));
       else element.write("n", String(nth % 10));
-      element.seek(1_060_000 + nth * 60_000);
     }
-    element.seek(13_000_000);
+    element.seek(1_000_000 + to * 60_000);
+  };
+  return playground.host.evaluate(write, [from, to]);
+}
+
+for (const reducedMotion of ["no-preference", "reduce"]) {
+  test(`the table follows the end after a seek that changes everything (${reducedMotion})`, async ({ page }) => {
+    await page.emulateMedia({ reducedMotion });
+    const playground = await Playground.openPaused(page);
+    await writeMixed(playground, 0, 30);
+    await playground.call("seek", 4_000_000);
+    await expect.poll(async () => (await playground.host.evaluate(columnsInSight)).whole).toContain(31);
   });
+}
+
+test("a table that is scrolled back stays put while earlier columns change their widths", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await writeMixed(playground, 0, 195);
+  const inSight = () => playground.host.evaluate(columnsInSight);
+  await expect.poll(inSight).toEqual({ whole: expect.arrayContaining([196]), cut: [] });
+  await scrollerOf(playground).evaluate((table) => table.scrollBy({ left: -1_500 }));
+  await expect.poll(inSight).toEqual({ whole: expect.arrayContaining([170]), cut: [] });
+  const [before, length] = [await inSight(), await scrollerOf(playground).evaluate((table) => table.scrollWidth)];
+
+  await writeMixed(playground, 195, 201);
+  await expect
+    .poll(() => scrollerOf(playground).evaluate((table) => table.scrollWidth))
+    .toBeGreaterThan(length + 1_000);
+  await expect.poll(inSight).toEqual(before);
+});
+
+test("columns are as wide as their long writes need, and whole wherever the table rests @firefox", async ({ page }) => {
+  const playground = await Playground.openPaused(page);
+  await writeMixed(playground, 0, 180);
   const inSight = () => playground.host.evaluate(columnsInSight);
   await expect.poll(inSight).toEqual({ whole: expect.arrayContaining([181]), cut: [] });
   const widthOf = async (server, index) => (await playground.entry(server, index).boundingBox()).width;
@@ -360,7 +391,7 @@ testWithSlowRenders(
 function blankWidth({ shadowRoot }) {
   const boxOf = (selector) => shadowRoot.querySelector(`.logs ${selector}`).getBoundingClientRect();
   let width = 0;
-  for (const placeholder of shadowRoot.querySelectorAll(".logs thead .left-out")) {
+  for (const placeholder of shadowRoot.querySelectorAll(".logs thead .left-out .strut")) {
     const { left, right } = placeholder.getBoundingClientRect();
     width += Math.max(0, Math.min(right, boxOf("th.state").left) - Math.max(left, boxOf(".corner").right));
   }

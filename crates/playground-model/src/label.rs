@@ -9,7 +9,7 @@ use playground_text::{Arg, Text, messages, picture, sequence, story, trace};
 use raft_core::{Change, Configuration, Entry, Index, NodeId, Payload, ReadMode};
 use raft_sim::{Command, FailedWrites, Operation, kv};
 
-pub use fitting::{Labels, value};
+pub use fitting::{Labels, is_cut, value};
 
 pub const NO_OP_LABEL: &str = "—";
 

@@ -137,7 +137,8 @@ impl Picture {
         if !style.writes.are_long || style.are_blocks {
             return Vec::new();
         }
-        let (mut indexes, entries): (Vec<u64>, Vec<&EntryView>) = tail.latest_writes().take(2).unzip();
+        let shown = tail.latest_writes().filter(|&(index, _)| !scene.hides_index(index));
+        let (mut indexes, entries): (Vec<u64>, Vec<&EntryView>) = shown.take(2).unzip();
         let named = subject(scene).filter(|(_, label)| {
             let stop = scene.current_stop();
             stop.is_some_and(|stop| prose::names(&stop.text, label))

@@ -100,7 +100,7 @@ impl Row<'_> {
 
 impl Picture {
     /// Draws the table from back to front, with its top left corner at the origin. `is_alone` says that the image has
-    /// no ring; only then can the table go without pointers. The entries line up with those in the tables of `peers`.
+    /// no ring; only then can the table go without pointers. The entries begin where those of the `peers` do.
     pub(super) fn table(&self, scene: &Scene, peers: &[Rc<Scene>], width: f64, is_alone: bool) -> Vec<Mark> {
         let style = if is_alone {
             TableStyle::of_lone_table(self.layers, scene.presentation().omissions, scene.logs.len())

@@ -8,7 +8,7 @@
 use std::fmt::Write as _;
 
 use playground_session::model::trace::OpenTrace;
-use playground_session::model::{Action, Membership, Role, Scene, Target};
+use playground_session::model::{Action, Membership, Role, Scene, Target, label};
 use playground_session::session::Player;
 use playground_session::trace::{Opening, Viewer};
 use playground_text::Lang;
@@ -66,7 +66,7 @@ fn count_servers(scene: &Scene, membership: Membership) -> usize {
 fn huge_values_that_differ_only_in_the_middle_get_different_labels() {
     let padding = "A".repeat(1_000);
     let line = |server: &str, replicas: u32| {
-        let value = format!("put /spec {padding}{replicas}{padding}");
+        let value = format!("put /spec {padding}{replicas}{padding}==");
         format!(r#"{{"t":1,"server":"{server}","term":1,"log":[{{"term":1,"value":"{value}"}}]}}"#) + "\n"
     };
     let mut viewer = open(&(line("a", 3) + &line("b", 5) + &line("c", 3))).expect("a trace");
@@ -75,6 +75,7 @@ fn huge_values_that_differ_only_in_the_middle_get_different_labels() {
     let labels: Vec<_> = scene.logs.iter().map(|log| log.entry(1).unwrap().label).collect();
     assert_ne!(labels[0], labels[1]);
     assert_eq!(labels[0], labels[2]);
+    assert!(label::value(&labels[0]).starts_with("AAAA"));
 }
 
 #[test]

@@ -10,7 +10,7 @@
 
 use std::rc::Rc;
 
-use playground_text::{Text, properties, trace as words};
+use playground_text::{Text, properties, shortened, trace as words};
 use raft_core::Rule;
 
 pub use crate::quote::{plain, short};
@@ -95,7 +95,9 @@ fn entry_text(history: &History, id: EntryId) -> Text {
     match (&*entry.value, entry.term) {
         (_, None) => words::some_entry(),
         ("", Some(term)) => words::entry_of(term),
-        (value, Some(term)) => words::value_of(&short(value), term),
+        (value, Some(term)) if shortened(value) == value => words::value_of(&short(value), term),
+        // The number tells apart two values that differ only in what is cut off.
+        (value, Some(term)) => words::value_of(&format!("{}#{}", short(value), id.0), term),
     }
 }
 

@@ -341,7 +341,7 @@ impl App {
                 root.client_width();
                 Msg::LogsRendered(Rc::clone(&scene))
             }));
-        } else if pace != Pace::Seeking {
+        } else if self.drawing.phase == Phase::Shown {
             self.after_logs_render(&scene);
         }
     }

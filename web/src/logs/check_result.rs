@@ -51,26 +51,35 @@ pub(super) fn place(scroller: &Element) -> Option<()> {
     let next = cell.and_then(|cell| cell.next_element_sibling());
     let has_later_entries = next.is_some_and(|next| dom::find(&next, ".entry").is_some());
 
-    let column_px = dom::layout_size(&dom::find(scroller, "th.index")?).0;
-    let mut left = 0.0;
+    let columns = dom::find_all(scroller, "th.index")
+        .into_iter()
+        .map(|column| dom::bounds(&column));
+    let edges: Vec<f64> = columns
+        .flat_map(|column| [px(column.left()), px(column.right())])
+        .collect();
+    let mut place = 0.0..0.0;
     for wording in ["in-full", "in-short"] {
         result.set_attribute("data-wording", wording).ok()?;
         dom::set_css_number(&result, "--width-pixels", 0.0);
         // It covers whole columns, so that no sliver of an entry is left beside it.
-        let own_px = dom::bounds(&result).width() / scale + GAP_PX;
-        let width = (own_px / column_px).ceil() * column_px - GAP_PX;
-        dom::set_css_number(&result, "--width-pixels", width);
+        let own_px = dom::bounds(&result).width() / scale;
+        let (start, stop) = (before - own_px, after + own_px);
+        let on_left = edges.iter().copied().rfind(|&edge| edge <= start).unwrap_or(start)..before;
+        let on_right = after..edges.iter().copied().find(|&edge| edge >= stop).unwrap_or(stop);
+        let overhang = (on_right.end - end).max(0.0);
+        place = on_right.start - overhang..on_right.end - overhang;
+
         let places = if has_later_entries {
-            [before - width, after]
+            [on_left, on_right]
         } else {
-            [after, before - width]
+            [on_right, on_left]
         };
-        let fitting = places.into_iter().find(|&left| left >= 0.0 && left + width <= end);
-        left = fitting.unwrap_or(after.min(end - width));
-        if fitting.is_some() {
+        if let Some(fitting) = places.into_iter().find(|place| place.start >= 0.0 && place.end <= end) {
+            place = fitting;
             break;
         }
     }
-    dom::set_css_number(&result, "--left-pixels", left);
+    dom::set_css_number(&result, "--width-pixels", place.end - place.start);
+    dom::set_css_number(&result, "--left-pixels", place.start);
     Some(())
 }

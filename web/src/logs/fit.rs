@@ -1,11 +1,9 @@
 //! Keeps the log table from showing part of a column.
 //!
-//! The entries scroll between the sticky row headings and state machines, whose widths depend on their text. The width
-//! that is left over after the last whole column is the *slack*, which `logs.css` gives to the `.filler`. The table can
-//! then scroll by a whole number of columns, and [`snap`] makes it come to rest on one.
-//!
-//! The slack is that of the last columns, so that the table's end stays in place while it scrolls. If earlier columns
-//! have other widths, the filler also puts a *cover* over the one that does not fit.
+//! The entries scroll between the sticky row headings and state machines, whose widths depend on their text. What is
+//! left of that room after the last whole column is the *slack*, and the `.filler` puts a cover over it. The slack of
+//! the last columns is also added to the table's end. The table can then scroll by whole columns, and [`snap`] makes it
+//! come to rest on one.
 
 use web_sys::Element;
 
@@ -23,6 +21,8 @@ const WHOLE_COLUMNS_MIN: f64 = 3.2;
 pub(super) struct Fit {
     /// The width of a full column.
     pub(super) column_px: f64,
+    /// The room for entries, in full columns.
+    pub(super) room: f64,
     /// How many of the last columns there is room for.
     columns_at_end: i32,
     /// The most columns that there is room for anywhere.
@@ -42,28 +42,30 @@ impl Fit {
         let state_px = width_of("th.state");
         let between_px = f64::from(scroller.client_width()) - width_of(".corner") - state_px;
         // Changing one of the scroller's properties restyles every cell, so it is done only where it has an effect.
-        let has_narrow_columns = WHOLE_COLUMNS_MIN * full_column_px(scroller, widths) < between_px;
+        let has_narrow_columns = WHOLE_COLUMNS_MIN * full_column_px(scroller) < between_px;
         if !has_narrow_columns || scroller.matches("[style*=--between-pixels]").unwrap_or(false) {
             dom::set_css_number(scroller, "--between-pixels", between_px);
         }
-        set_for_fillers(scroller, "--state-pixels", state_px);
+        set_for_all(scroller, ".filler", "--state-pixels", state_px);
 
         // The widths of the columns and the filler depend on those two properties.
-        let column_px = Some(full_column_px(scroller, widths)).filter(|&px| px > 0.0)?;
+        let column_px = Some(full_column_px(scroller)).filter(|&px| px > 0.0)?;
         let overflows = overflow_px() > 0;
-        // The filler's width does not include the previous slack, which is its padding.
         let room_px = between_px + if overflows { -width_of(".filler") } else { ROUNDING_PX };
+        let room = room_px / column_px;
+        let slack_px = |used: f64| {
+            if overflows {
+                (room_px - used * column_px).max(0.0)
+            } else {
+                0.0
+            }
+        };
         let Extent { first, last } = widths.extent;
-        let (fitting, in_sight) = widths.fitting((first..=last).rev(), room_px / column_px);
-        let slack_px = if overflows { room_px - in_sight * column_px } else { 0.0 };
-        set_for_fillers(scroller, "--slack-pixels", slack_px);
+        let (fitting, used_at_end) = widths.fitting((first..=last).rev(), room);
+        set_for_all(scroller, "thead .left-out", "--slack-pixels", slack_px(used_at_end));
+        let (_, used) = widths.fitting(widths.index_near(f64::from(left_px) / column_px).., room);
+        set_for_all(scroller, ".filler", "--cover-pixels", slack_px(used));
 
-        if widths.has_long_writes {
-            let leftmost = widths.index_near(f64::from(left_px) / column_px);
-            let (count, whole) = widths.fitting(leftmost.., in_sight + ROUNDING_PX / column_px);
-            let cover_px = if count > 0 { (in_sight - whole) * column_px } else { 0.0 };
-            set_for_fillers(scroller, "--cover-pixels", cover_px.max(0.0));
-        }
         // The slack moves the end, and if the table was narrower in between, the browser has scrolled it back.
         let wanted_px = if was_at_end { overflow_px() } else { left_px };
         if scroller.scroll_left() < wanted_px {
@@ -71,9 +73,10 @@ impl Fit {
         }
         Some(Fit {
             column_px,
+            room,
             // New entries find their columns rendered.
-            columns_at_end: (fitting as i32).max((room_px / column_px) as i32),
-            columns_max: (room_px / (column_px * widths.share_min())) as i32,
+            columns_at_end: (fitting as i32).max(room as i32),
+            columns_max: (room / widths.share_min()) as i32,
             overflow_px: overflow_px(),
         })
     }
@@ -89,19 +92,15 @@ impl Fit {
 }
 
 /// Zero if the table is not laid out.
-pub(super) fn full_column_px(scroller: &Element, widths: &Widths) -> f64 {
-    let measure = |heading: Element| {
-        let share = widths.share(heading.get_attribute("data-column")?.parse().ok()?);
-        // Some browsers round a cell's width, but not that of the strut in it.
-        let strut = heading.first_element_child().unwrap_or(heading);
-        (share > 0.0).then(|| dom::layout_size(&strut).0 / share)
-    };
-    dom::find(scroller, "th.index").and_then(measure).unwrap_or(0.0)
+fn full_column_px(scroller: &Element) -> f64 {
+    // With long writes, no column need have the full width.
+    let column = dom::find(scroller, ".corner .strut").or_else(|| dom::find(scroller, "th.index"));
+    column.map_or(0.0, |column| dom::layout_size(&column).0)
 }
 
-fn set_for_fillers(scroller: &Element, name: &str, value: f64) {
-    for filler in dom::find_all(scroller, ".filler") {
-        dom::set_css_number(&filler, name, value);
+fn set_for_all(scroller: &Element, selector: &str, name: &str, value: f64) {
+    for cell in dom::find_all(scroller, selector) {
+        dom::set_css_number(&cell, name, value);
     }
 }
 

@@ -1,7 +1,7 @@
 //! The entries' labels, such as `x=1`, fitted to a full column. A column is narrower only if they fit it too.
 
 use playground_session::layout;
-use playground_session::model::label::{Conditional, Labels};
+use playground_session::model::label::{Conditional, Labels, is_cut};
 use playground_session::model::{LogEntry, NO_OP_LABEL};
 use playground_text::{Locale, Text, controls, picture};
 use yew::prelude::*;
@@ -54,8 +54,8 @@ impl ColumnLabels {
             let remark = remark(entry).map(|remark| remark.text(locale));
             [entry.text(locale).to_string(), remark.unwrap_or_default()]
         });
-        // Where a text is cut depends on the other writes in sight.
-        if first.contains('…') || second.contains('…') {
+        // In a lecture, a retry has both lines side by side.
+        if is_cut(&first) || is_cut(&second) || entry.is_copy {
             return self.ems;
         }
         let needed = layout::ems(&first).max(layout::ems(&second) * SMALL_SHARE);

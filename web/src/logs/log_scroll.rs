@@ -20,8 +20,8 @@ use gloo_timers::callback::Timeout;
 use playground_session::model::LogRow;
 use web_sys::Element;
 
-use super::columns::{Columns, Extent, Viewport};
-use super::fit::{Fit, full_column_px, snap};
+use super::columns::{Columns, Viewport};
+use super::fit::{Fit, snap};
 use super::focus::{FocusedEntry, move_focus_from_end_button, scroll_focus_into_view};
 use super::widths::{Layout, Widths};
 use super::{SCROLLER, check_result};
@@ -30,15 +30,13 @@ use crate::ui::recycled_keys::RecycledKeys;
 
 /// Scrolling back by less than this still counts as being at the end. It is less than the narrowest column.
 const NEAR_END_PX: i32 = 16;
-/// Two measurements of one width differ by less than this.
-const SAME_WIDTH_PX: f64 = 0.1;
 /// Scrolling has ended after this long without a scroll event. Older Safari versions have no `scrollend` event.
 const SCROLL_END_MS: u32 = 120;
 
 #[derive(Default)]
 pub(crate) struct LogScroll {
-    /// The first and last column as of the last render.
-    extent: Extent,
+    /// The columns as of the last render.
+    rendered: Rc<Widths>,
     /// The columns' widths, and what they were computed for.
     widths: RefCell<(Rc<Widths>, Rc<[LogRow]>, Layout)>,
     /// The last measurements.
@@ -124,7 +122,7 @@ impl LogScroll {
             // Follow the end, which moves right when the window narrows. `at_end` is not enough here: it also holds
             // near the end, and would pull back a user who is slowly scrolling away.
             scroll_to_end(&scroller);
-        } else if left_px != self.left_px || (fit.column_px - self.fit.column_px).abs() > SAME_WIDTH_PX {
+        } else if left_px != self.left_px || (fit.column_px - self.fit.column_px).abs() > f64::EPSILON {
             let is_forward = at_end || left_px > self.left_px;
             let scroller = scroller.clone();
             self.snap_timer = Some(Timeout::new(SCROLL_END_MS, move || snap(&scroller, is_forward)));
@@ -169,11 +167,15 @@ impl LogScroll {
 
         let scroller = self.attach_scroller(root);
         let widths = self.widths();
-        let extent = widths.extent;
+        let before = std::mem::replace(&mut self.rendered, Rc::clone(&widths));
+        if let Some(scroller) = &scroller
+            && !self.viewport.at_end
+        {
+            self.stay_put(scroller, &before);
+        }
         // Any render can change the width of a label, a heading or a state machine.
         let fit = scroller.as_ref().and_then(|scroller| Fit::apply(scroller, &widths));
-        let has_changed = self.extent != extent || fit.is_some_and(|fit| fit != self.fit);
-        self.extent = extent;
+        let has_changed = before.extent != widths.extent || fit.is_some_and(|fit| fit != self.fit);
         if let Some(scroller) = &scroller {
             check_result::place(scroller);
         }
@@ -185,7 +187,7 @@ impl LogScroll {
             self.highlighted = highlighted;
             // The end may have been at an offset before the highlight's.
             self.end_px = None;
-            scroll_to_column(scroller, &widths, highlighted);
+            scroll_to_column(scroller, &widths, fit.unwrap_or_default(), highlighted);
             return true;
         }
         if has_changed
@@ -197,6 +199,18 @@ impl LogScroll {
         }
         let needs_measuring = std::mem::take(&mut self.needs_measuring);
         needs_measuring || has_changed
+    }
+
+    /// Keeps the leftmost column in its place, although the columns before it may have changed their widths.
+    fn stay_put(&self, scroller: &Element, before: &Widths) {
+        let (left_px, column_px) = (scroller.scroll_left(), self.fit.column_px);
+        if column_px > 0.0 {
+            let leftmost = before.index_near(f64::from(left_px) / column_px);
+            let shift_px = ((self.rendered.offset(leftmost) - before.offset(leftmost)) * column_px).round() as i32;
+            if shift_px != 0 {
+                scroller.set_scroll_left(left_px + shift_px);
+            }
+        }
     }
 
     fn restore_focus(&mut self, root: &Element) {
@@ -226,11 +240,14 @@ impl LogScroll {
 }
 
 /// Scrolls so that an index has the second column in sight, as far as possible. `None` scrolls to the end.
-fn scroll_to_column(scroller: &Element, widths: &Widths, index: Option<u64>) {
+fn scroll_to_column(scroller: &Element, widths: &Widths, fit: Fit, index: Option<u64>) {
     match index {
         Some(index) => {
-            let scrolled_past = widths.extent.first..index.saturating_sub(1).min(widths.extent.last);
-            scroller.set_scroll_left((widths.sum(scrolled_past) * full_column_px(scroller, widths)) as i32);
+            let index = index.min(widths.extent.last);
+            let previous = index.saturating_sub(1);
+            let both_fit = widths.sum(previous..index + 1) <= fit.room;
+            let leftmost = if both_fit { previous } else { index };
+            scroller.set_scroll_left((widths.offset(leftmost) * fit.column_px) as i32);
         }
         None => scroll_to_end(scroller),
     }

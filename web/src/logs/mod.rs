@@ -150,12 +150,13 @@ fn header(props: &Props, indexes: &[u64]) -> Html {
     html! {
         <tr>
             <th class="corner">
+                if widths.has_long_writes { { strut(1.0) } }
                 <span>{ logs::index_axis().text(ui.locale) }</span>
                 if props.layers.has(Layer::Key) || !props.is_terms_only {
                     <small aria-hidden="true">{ term_legend.text(ui.locale) }</small>
                 }
             </th>
-            <td class="left-out">{ strut(widths.sum(widths.extent.first..columns.from)) }</td>
+            <td class="left-out">{ strut(widths.offset(columns.from)) }</td>
             <>{ for indexes.iter().map(heading) }</>
             <td class="left-out">{ strut(widths.sum(columns.to + 1..widths.extent.last + 1)) }</td>
             <td class="filler"></td>

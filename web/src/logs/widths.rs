@@ -27,7 +27,7 @@ const LONG_VALUE_EMS: f64 = 10.0;
 const PADDING_EMS: f64 = 2.0;
 /// Only this many labels at the end of each log count toward the widths.
 const LABELS_MEASURED: usize = 100;
-/// Older columns return to the full width this many at a time, so that a growing log seldom shifts under its reader.
+/// Older columns return to the full width this many at a time, because each change moves the scroll offset.
 const FORGOTTEN_AT_ONCE: u64 = 50;
 
 /// What the widths depend on, besides the logs.
@@ -125,11 +125,11 @@ impl Widths {
         (measured - start) as f64 + (measured..end).map(|index| self.share(index)).sum::<f64>()
     }
 
-    /// How many of these columns fit into `room`, and their width together.
+    /// How many of these columns fit into `room`, and their width together. The first counts even if it is too wide.
     pub(super) fn fitting(&self, indexes: impl Iterator<Item = u64>, room: f64) -> (u64, f64) {
         let (mut count, mut used) = (0, 0.0);
         for share in indexes.map(|index| self.share(index)) {
-            if used + share > room {
+            if used + share > room && used > 0.0 {
                 break;
             }
             count += 1;
@@ -147,6 +147,11 @@ impl Widths {
             index += 1;
         }
         index
+    }
+
+    /// Where a column begins.
+    pub(super) fn offset(&self, index: u64) -> f64 {
+        self.sum(self.extent.first..index)
     }
 
     fn first_measured(&self) -> u64 {

@@ -160,6 +160,11 @@ pub fn value(label: &str) -> &str {
     Parts::of(label).shortest_change
 }
 
+/// Whether a fitted line lacks a part of its key or its values. What it keeps then depends on the other writes.
+pub fn is_cut(line: &str) -> bool {
+    line.contains('…') || line.starts_with('→')
+}
+
 /// A label taken apart. In a trace, it can be any text: in `put color red`, the last word counts as the value.
 struct Parts<'a> {
     whole: &'a str,

@@ -3,10 +3,10 @@
 //! The table has a row for each server and a column for each log index. A row can have *pointers*: labeled marks below
 //! its cells, such as commitIndex and nextIndex. Lengths are in pixels.
 //!
-//! With short writes, all columns are equally wide. With long ones, each is only as wide as its entries need. If the logs
-//! don't fit, the table shows their ends, unless an earlier index is highlighted.
+//! With short writes, all columns are equally wide. With long ones, each is only as wide as its entries need. If the
+//! logs don't fit, the table shows their ends, unless an earlier index is highlighted.
 
-use playground_model::label::Labels;
+use playground_model::label::{Labels, is_cut};
 use playground_model::table::write_labels;
 use playground_model::{EntryView, Scene, Target};
 
@@ -108,7 +108,7 @@ impl Picture {
                 return column_width;
             }
             let entries = rows.iter().filter_map(|row| entry_view(row.log, index));
-            let needed = entries.map(|entry| self.needed_width(scene, &entry, column_width - GAP));
+            let needed = entries.map(|entry| self.needed_width(scene, &entry, column_width));
             needed.fold(COLUMN_MIN, f64::max).ceil().min(column_width)
         };
 
@@ -125,13 +125,14 @@ impl Picture {
         }
     }
 
-    /// The width of a column for an entry whose chip is at most `chip_width_max` wide.
-    fn needed_width(&self, scene: &Scene, entry: &EntryView, chip_width_max: f64) -> f64 {
+    /// The width of a column that shows as much of an entry as one of `width_max` does.
+    fn needed_width(&self, scene: &Scene, entry: &EntryView, width_max: f64) -> f64 {
         const LABEL_PADDING: f64 = 2.0;
-        self.table_chip(scene, entry, &Labels::default(), chip_width_max)
-            .width()
-            + GAP
-            + LABEL_PADDING
+        let chip = self.table_chip(scene, entry, &Labels::default(), width_max - GAP);
+        if width_max.is_finite() && chip.lines.iter().any(|(line, _)| is_cut(line)) {
+            return width_max;
+        }
+        chip.width() + GAP + LABEL_PADDING
     }
 
     /// Chooses the greatest column width: starts from a minimum and widens it until the latest entries' labels fit, up to a

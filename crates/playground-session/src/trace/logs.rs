@@ -75,7 +75,7 @@ impl SharedLogs {
 }
 
 /// An entry's label, which is empty if the trace does not report the entry's content. Labels are measured in every
-/// frame, so a huge value loses its middle, and gets a number that tells it from the others. The tooltip shows all of it.
+/// frame, so a huge value loses its middle, and gets a number that tells it from the others. The tooltip has it all.
 pub(super) fn entry_label(history: &History, id: EntryId) -> Rc<str> {
     const END_BYTES: usize = 128;
     let value = &*history.entry(id).value;
@@ -84,7 +84,8 @@ pub(super) fn entry_label(history: &History, id: EntryId) -> Rc<str> {
     }
     let start = &value[..value.floor_char_boundary(END_BYTES)];
     let end = &value[value.ceil_char_boundary(value.len() - END_BYTES)..];
-    format!("{start}…{end} #{}", id.0).into()
+    // The number must stay a part of the value. After a space or the padding of base64, it would count as the value.
+    format!("{start}…{}#{}", end.trim_end_matches([' ', '=']), id.0).into()
 }
 
 /// The indexes at which the leader has a different entry, among the last [`COMPARED_ENTRIES`] that both logs have.
