@@ -106,19 +106,25 @@ impl Labels {
         first_fits: impl Fn(&str) -> bool,
         second_fits: impl Fn(&str) -> bool,
     ) -> Option<[String; 2]> {
-        let key = Parts::of(label).key;
+        let Parts {
+            key, shortest_change, ..
+        } = Parts::of(label);
         if self.named_key() == Some(key) || first_fits(label) {
             return None;
         }
-        let same_key = self.writes.iter().filter(|other| Parts::of(other).key == key);
-        let same_key = Labels {
-            writes: same_key.cloned().collect(),
+        // The second line tells apart the writes that have the same value.
+        let rivals = self.writes.iter().filter(|other| {
+            let other = Parts::of(other);
+            other.key == key || other.shortest_change != shortest_change
+        });
+        let rivals = Labels {
+            writes: rivals.cloned().collect(),
             named_key: Some(key.into()),
         };
         let key = self.fit_key(label, &second_fits)?;
         let with_term = term.map(|term| format!("{key} · {term}"));
         let second = with_term.filter(|text| second_fits(text)).unwrap_or(key);
-        Some([same_key.fit(label, first_fits), second])
+        Some([rivals.fit(label, first_fits), second])
     }
 
     /// A label's key, or a part that tells it from the other keys.
@@ -243,6 +249,20 @@ mod tests {
             fitted(&["n/a/a=up", "n/a/b=up", "n/b/a=up"], 5),
             ["up #1", "…b=up", "up #3"]
         );
+    }
+
+    #[test]
+    fn above_its_key_a_value_keeps_the_part_that_tells_it_from_other_values() {
+        let writes = [
+            "store/4=10.0.1.14:20160",
+            "store/5=10.0.1.15:20160",
+            "store/6=10.0.1.15:20160",
+        ];
+        let labels = Labels::from_iter(writes.map(Into::into));
+        let fits = |text: &str| text.chars().count() <= 9;
+        let [first, second, third] = writes.map(|write| labels.fit_in_two_lines(write, None, fits, fits).unwrap());
+        assert_ne!(first[0], second[0]);
+        assert_eq!(second[0], third[0]);
     }
 
     #[test]
