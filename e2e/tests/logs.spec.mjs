@@ -5,6 +5,7 @@
 // logs grow, until the user scrolls back.
 
 import { ANY, containing, t } from "../support/texts.mjs";
+import { openHost } from "./hosts.mjs";
 import { expect, Playground, test } from "./playground.mjs";
 
 /** Paused, with five entries in every log: the leader's no-op, x=0, y=1, x=2 and y=3. */
@@ -134,6 +135,41 @@ test("columns are as wide as their long writes need, and whole wherever the tabl
     expect(await playground.host.evaluate(blankWidth)).toBeLessThan(3);
     expect(Math.abs((await length()) - lengthAtEnd), "the spacers are exact").toBeLessThan(3);
   }
+});
+
+test("a figure's table settles at any width, and keeps a snapshot's words in sight", async ({ page }) => {
+  const script = `version: 2
+title: A store catches up
+servers: 3
+show: logs
+leader: S1
+compaction keeps: 0 entries
+at 0 ms: crash S3; write gc/safe_point=447110023198507008
++100 ms: transfer leadership to S2
+when S2 leads
++100 ms: write store/4=10.0.1.14:20160
++100 ms: write store/5=10.0.1.15:20160
++300 ms: say: S3 is behind.
+when S2 has committed entry 5: take a snapshot on S2
++50 ms: write lock=550e8400-e29b-41d4-a716-446655440000
++100 ms: write n=4
++200 ms: say: S2 has a snapshot.`;
+  const [playground] = await openHost(page, `<raft-playground step="1" scenario="${script}"></raft-playground>`);
+  for (let width = 450; width >= 350; width -= 10) {
+    await page.setViewportSize({ width, height: 664 });
+    await waitForRedraw(page);
+    await expect
+      .poll(() => playground.host.evaluate(columnsInSight), `${width} px`)
+      .toEqual({ whole: expect.arrayContaining([5]), cut: [] });
+  }
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await playground.host.evaluate((element) => element.setAttribute("step", "2"));
+  const left = async (selector) => (await playground.host.locator(selector).boundingBox()).x;
+  const headingWidth = (await playground.host.locator(".logs .corner").boundingBox()).width;
+  const edge = (await left(".logs .corner")) + headingWidth;
+  await expect.poll(() => left(".entry.snapshot")).toBeLessThan(edge - 50);
+  await expect.poll(() => left(".entry.snapshot small")).toBeGreaterThan(edge);
 });
 
 test("a log that ends off screen shows its last index", async ({ page }) => {

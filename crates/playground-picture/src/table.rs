@@ -145,10 +145,12 @@ impl Picture {
         for row in &rows {
             marks.extend(self.row_heading(row.server, &headings, width, row.middle()));
             self.draw_snapshot(row, &grid, &mut marks);
-            self.draw_lag(scene, row, &grid, &mut marks);
+            let lag = self.lag_mark(scene, row, &grid);
+            let says_lag = lag.is_some();
+            marks.extend(lag);
             self.draw_entries(scene, row, &grid, has_large_labels, &mut marks);
             for &pointer in &row.pointers {
-                marks.extend(self.pointer_marks(pointer, &grid, row));
+                marks.extend(self.pointer_marks(pointer, &grid, row, says_lag));
             }
             if has_states {
                 marks.extend(self.state_machine_marks(row.log, Point::new(states_left, row.middle())));
@@ -241,18 +243,15 @@ impl Picture {
     }
 
     /// Says how far behind a log is, if it ends before the first column.
-    fn draw_lag(&self, scene: &Scene, row: &Row, grid: &Grid, marks: &mut Vec<Mark>) {
+    fn lag_mark(&self, scene: &Scene, row: &Row, grid: &Grid) -> Option<Mark> {
         let log = row.log;
         let omissions = scene.presentation().omissions;
-        let Some(&first_column) = grid.indexes.first() else {
-            return;
-        };
-        let mut out_of_view = log.last_index().max(1)..first_column;
-        if out_of_view.any(|index| !omissions.hides_column(&scene.logs, index)) {
+        let mut out_of_view = log.last_index().max(1)..*grid.indexes.first()?;
+        let is_behind = out_of_view.any(|index| !omissions.hides_column(&scene.logs, index));
+        is_behind.then(|| {
             let behind = Lag::of(scene, log.server).text();
-            let start = Point::new(grid.left, row.middle());
-            marks.push(text_at(self.localize(&behind), FONT, MUTED, start));
-        }
+            text_at(self.localize(&behind), FONT, MUTED, Point::new(grid.left, row.middle()))
+        })
     }
 
     fn draw_entries(&self, scene: &Scene, row: &Row, grid: &Grid, has_large_labels: bool, marks: &mut Vec<Mark>) {

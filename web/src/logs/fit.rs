@@ -104,6 +104,20 @@ fn set_for_all(scroller: &Element, selector: &str, name: &str, value: f64) {
     }
 }
 
+/// Keeps the words on each snapshot's block in the part of it that is in sight.
+pub(super) fn reveal_snapshots(scroller: &Element) {
+    let Some(heading) = dom::find(scroller, ".corner") else {
+        return;
+    };
+    for block in dom::find_all(scroller, ".entry.snapshot") {
+        let bounds = dom::bounds(&block);
+        let hidden = (dom::bounds(&heading).right() - bounds.left())
+            .min(bounds.width())
+            .max(0.0);
+        dom::set_css_number(&block, "--hidden-pixels", hidden / dom::scale(scroller));
+    }
+}
+
 /// Scrolls on to the next edge of a column. CSS scroll snapping cannot do this, because it knows only the rendered
 /// columns, and follows a recycled cell to its new place.
 pub(super) fn snap(scroller: &Element, is_forward: bool) {

@@ -21,7 +21,7 @@ use playground_session::model::LogRow;
 use web_sys::Element;
 
 use super::columns::{Columns, Viewport};
-use super::fit::{Fit, snap};
+use super::fit::{Fit, reveal_snapshots, snap};
 use super::focus::{FocusedEntry, move_focus_from_end_button, scroll_focus_into_view};
 use super::widths::{Layout, Widths};
 use super::{SCROLLER, check_result};
@@ -128,6 +128,7 @@ impl LogScroll {
             self.snap_timer = Some(Timeout::new(SCROLL_END_MS, move || snap(&scroller, is_forward)));
         }
         check_result::place(&scroller);
+        reveal_snapshots(&scroller);
         self.fit = fit;
         self.left_px = scroller.scroll_left();
         self.end_px = self.viewport.at_end.then_some(self.left_px);
@@ -178,6 +179,7 @@ impl LogScroll {
         let has_changed = before.extent != widths.extent || fit.is_some_and(|fit| fit != self.fit);
         if let Some(scroller) = &scroller {
             check_result::place(scroller);
+            reveal_snapshots(scroller);
         }
 
         // A changed highlight decides where to scroll. Otherwise, the table follows the growing logs.

@@ -87,6 +87,7 @@ pub(crate) fn view(props: &Props) -> Html {
         props.is_terms_only.then_some("terms-only"),
         props.is_narrow.then_some("narrow"),
         props.widths.has_long_writes.then_some("long-writes"),
+        has_name_past_end(props).then_some("name-past-end"),
         (!props.at_end).then_some("scrolled-back"),
         (props.style != TableStyle::Pointers).then_some("large-cells"),
         (props.style == TableStyle::CommitSpan).then_some("with-span")
@@ -121,6 +122,17 @@ pub(crate) fn view(props: &Props) -> Html {
             </div>
         </section>
     }
+}
+
+/// Whether a pointer's name needs room after the last column. The room decides which columns are in sight, so this must
+/// not depend on them.
+fn has_name_past_end(props: &Props) -> bool {
+    /// The narrowest columns are less than half as wide as a name.
+    const COLUMNS_PER_NAME: u64 = 3;
+    let rows = props.logs.iter().zip(props.servers.iter());
+    rows.filter(|(log, _)| !props.omissions.hides_row(log.server))
+        .flat_map(|(log, server)| row::all_pointers(log, server, props))
+        .any(|pointer| !pointer.has_name_on_left() && pointer.index + COLUMNS_PER_NAME > props.widths.extent.last)
 }
 
 fn header(props: &Props, indexes: &[u64]) -> Html {

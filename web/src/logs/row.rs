@@ -118,20 +118,19 @@ pub(super) fn part(
     Part::new(view, row_props)
 }
 
-/// The row's pointers, except those that have scrolled away: their names would appear below the row's heading.
-fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
+pub(super) fn all_pointers(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
     if props.style != TableStyle::Pointers {
         return Vec::new();
     }
-    let first_visible = props.columns.visible_from;
-    let mut pointers = row.pointers(
-        server.role == Role::Leader,
-        &props.steps_back,
-        props.layers,
-        props.omissions,
-    );
+    let is_leader = server.role == Role::Leader;
+    row.pointers(is_leader, &props.steps_back, props.layers, props.omissions)
+}
+
+/// The row's pointers, except those that have scrolled away: their names would appear below the row's heading.
+fn pointers_in_view(row: &LogRow, server: &ServerView, props: &Props) -> Vec<Pointer> {
+    let mut pointers = all_pointers(row, server, props);
     // A pointer that has moved back leaves a trail, whose right end is at `from`.
-    pointers.retain(|pointer| pointer.from.unwrap_or(pointer.index) >= first_visible);
+    pointers.retain(|pointer| pointer.from.unwrap_or(pointer.index) >= props.columns.visible_from);
     pointers
 }
 

@@ -135,9 +135,9 @@ impl Picture {
         chip.width() + GAP + LABEL_PADDING
     }
 
-    /// Chooses the greatest column width: starts from a minimum and widens it until the latest entries' labels fit, up to a
-    /// maximum. Both limits depend on `width_to_fit_all`, the width at which every index would get a column, so that
-    /// longer logs get narrower columns.
+    /// Chooses the greatest column width: starts from a minimum and widens it until the latest entries' labels fit, up
+    /// to a maximum. Both limits depend on `width_to_fit_all`, the width at which every index would get a column, so
+    /// that longer logs get narrower columns.
     fn grid_column_width(&self, scene: &Scene, rows: &[Row], width_to_fit_all: f64) -> f64 {
         if scene.cluster.shows_only_terms {
             return width_to_fit_all.clamp(TERM_COLUMN_MIN, TERM_COLUMN_MAX);

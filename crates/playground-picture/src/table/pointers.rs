@@ -23,7 +23,7 @@ const CELL_RADIUS: f64 = 5.0;
 impl Picture {
     /// A named triangle below a cell of the row. If the pointer has stepped back, an arrow leads
     /// to it from a hollow triangle at its earlier index.
-    pub(super) fn pointer_marks(&self, pointer: Pointer, grid: &Grid, row: &Row) -> Vec<Mark> {
+    pub(super) fn pointer_marks(&self, pointer: Pointer, grid: &Grid, row: &Row, says_lag: bool) -> Vec<Mark> {
         let top = row.top;
         let y = top + CELL_HEIGHT + CELL_DISTANCE;
         let below = |index| Some(Point::new(grid.cell(index, top)?.center().x, y));
@@ -42,8 +42,8 @@ impl Picture {
             text_at(name, POINTER_FONT, INK, at + Point::new(offset, 0.0)),
         ];
 
-        // A pointer past the end of a log points at an empty place in its row.
-        if pointer.index > row.log.last_index() {
+        // A pointer past the end of a log points at an empty place in its row, unless words have that place.
+        if pointer.index > row.log.last_index() && !says_lag {
             let outline = |cell| Mark::plate(cell, CELL_RADIUS, None, Some(Pen::new(MUTED, 1.0).with(Dash::Dotted)));
             marks.extend(grid.cell(pointer.index, top).map(outline));
         }
