@@ -7,6 +7,7 @@ import { readdirSync } from "node:fs";
 
 import { pageFolder } from "../support/machine.mjs";
 import { t } from "../support/texts.mjs";
+import { elementHtml, openHost } from "./hosts.mjs";
 import { expect, waitForFrames, Playground, test } from "./playground.mjs";
 
 /** The example page with its first playground running. */
@@ -152,15 +153,45 @@ async function churnElements(page, devTools) {
   });
 
   const { nodes, jsEventListeners } = await settledCounters(page, devTools);
+  return { nodes, jsEventListeners, memory: await programMemory(page) };
+}
+
+function programMemory(page) {
   const bindings = readdirSync(pageFolder).find((name) => name.startsWith("bindings-"));
   // Initializing the bindings again returns the exports of the WebAssembly instance that is already running.
-  const memory = await page.evaluate(async (name) => {
+  return page.evaluate(async (name) => {
     const { default: initialize } = await import(`./${name}`);
     const wasm = await initialize();
     return wasm.memory.buffer.byteLength;
   }, bindings);
-  return { nodes, jsEventListeners, memory };
 }
+
+test("endless resets keep the memory flat, but undo still leads to what the reader has clicked", async ({ page }) => {
+  const [playground] = await openHost(page, `${elementHtml('id="demo"')}<a href="#demo--crash=3">Crash S3</a>`);
+  const crashed = async () =>
+    (await playground.snapshot()).servers.filter(({ role }) => role === "crashed").map(({ id }) => id);
+  await page.getByRole("link", { name: "Crash S3" }).click();
+  await expect.poll(crashed).toEqual([3]);
+
+  const repeat = () =>
+    playground.host.evaluate(async (element) => {
+      for (let round = 0; round < 100; round++) {
+        element.reset();
+        element.crash(1);
+        await element.command("--crash=2 --pause");
+      }
+    });
+  await repeat();
+  const before = await programMemory(page);
+  await repeat();
+  expect(await programMemory(page)).toBeLessThan(before + 500_000);
+
+  await playground.shape(5).focus();
+  for (let presses = 0; presses < 60 && !(await crashed()).includes(3); presses++) {
+    await page.keyboard.press("Control+z");
+  }
+  expect(await crashed()).toEqual([3]);
+});
 
 test("removed elements do not leak", async ({ page }) => {
   test.slow();

@@ -9,6 +9,7 @@ import { attributesWith } from "./api/attributes.js";
 import { VERSION } from "./built.js";
 import { makeFile } from "./sharing/clips.js";
 import { replacesContent, runCommands } from "./api/commands.js";
+import { CLICK } from "./api/methods.js";
 import { Lifecycle } from "./lifecycle.js";
 import { parseLink } from "./opening/link-parser.js";
 import { currentLink } from "./sharing/links.js";
@@ -152,12 +153,13 @@ export class RaftPlayground extends (globalThis.HTMLElement ?? Object) {
   /**
    * Runs commands, as a button with this `command` attribute would.
    * @param {string} words
+   * @param {unknown} [source] Only for `invokers.js`.
    */
-  async command(words) {
+  async command(words, source) {
     const lifecycle = this.#lifecycle;
     // Commands need a ready element, so they cannot be what a removed one opens first.
     const kind = lifecycle.isReady && replacesContent(String(words)) ? "replacement" : "action";
-    await lifecycle.resultOf(kind, () => runCommands(lifecycle, String(words)));
+    await lifecycle.resultOf(kind, () => runCommands(lifecycle, String(words), source === CLICK));
   }
 
   /**

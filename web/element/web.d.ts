@@ -131,6 +131,8 @@ export class Playground {
   snapshot(): Snapshot;
   /** Like `snapshot`, but with empty logs. */
   summary(): Snapshot;
+  /** Counts the script's changes to the cluster as the reader's work, which undo can always reach. */
+  claimChanges(): void;
   getState(): string;
   setState(code: string): boolean;
   /** Returns whether the value is valid. */

@@ -74,8 +74,9 @@ const chains = new WeakMap();
  * Runs commands in order. The first failure is shown and aborts the rest; a later call also aborts them.
  * @param {Lifecycle} instance
  * @param {string} commandLine For example, `--reset --until=S1 leads --crash=1`.
+ * @param {boolean} isClicked Whether the reader has asked for the commands, which makes them the reader's work.
  */
-export async function runCommands(instance, commandLine) {
+export async function runCommands(instance, commandLine, isClicked) {
   const commands = splitCommands(commandLine);
   const signal = startChain(instance);
   // Clear the previous chain's failure.
@@ -115,6 +116,8 @@ export async function runCommands(instance, commandLine) {
     } catch (reason) {
       showFailure(instance, command, reason);
       throw reason;
+    } finally {
+      if (isClicked) instance.playground?.claimChanges();
     }
     if (result === false) throw new Error(`"${command}" failed.`);
   }

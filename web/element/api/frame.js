@@ -8,7 +8,7 @@ import { METHODS } from "./methods.js";
 
 /** @typedef {{ resolve(result: unknown): void, reject(error: Error): void }} Call */
 
-/** @type {WeakMap<HTMLIFrameElement, EventTarget & { command(words: string): Promise<unknown> }>} */
+/** @type {WeakMap<HTMLIFrameElement, EventTarget & { command(words: string, source: string): Promise<unknown> }>} */
 const proxies = new WeakMap();
 
 /**

@@ -5,6 +5,7 @@
 
 import { beginsWithCommand } from "./commands.js";
 import { percentDecode } from "../opening/link-parser.js";
+import { CLICK } from "./methods.js";
 
 const INVOKERS = "button[command], a[href]";
 // Generators derive a heading's ID from its text, so it can easily equal a figure's name.
@@ -15,7 +16,7 @@ const COMMON_COMMAND = /^--(play|pause|step|reset)$/;
 const HASH_ROUTE = /^#(\/[^?#]*)[^#]*#?/;
 
 /** @typedef {{ element: Element, run(words: string): Promise<unknown> }} Target `run` also scrolls to the element. */
-/** @typedef {(element: Element) => { command(words: string): Promise<unknown> } | undefined} PlaygroundOf */
+/** @typedef {(element: Element) => { command(words: string, source: string): Promise<unknown> } | undefined} PlaygroundOf */
 /** @typedef {Pick<typeof import("../images/images.js"), "findImage" | "readImages">} Images */
 
 /**
@@ -108,7 +109,7 @@ function findPlayground(invoker, id, playgroundOf) {
     if (!playground) continue;
     const run = (/** @type {string} */ words) => {
       element.scrollIntoView({ block: "nearest" });
-      return playground.command(words);
+      return playground.command(words, CLICK);
     };
     return { element, run };
   }

@@ -24,3 +24,6 @@ export const METHODS = [
   "setAttribute",
   "removeAttribute",
 ];
+
+/** The second argument of `command` if the reader has clicked a button or a link. A symbol could not reach a frame. */
+export const CLICK = "click";

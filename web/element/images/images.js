@@ -6,6 +6,7 @@
 //
 // A link or a button finds a figure by one of its image's names, and can give it a command before it is live.
 
+import { CLICK } from "../api/methods.js";
 import { waitForHydration } from "./hydration.js";
 import { LiveImage, waitUntilLoaded, waitUntilShown } from "./live-image.js";
 import { fileNameIn } from "./linked-file.js";
@@ -80,7 +81,7 @@ async function runInFigure(name, words) {
   for (let figure; (figure = figureNamed(name));) {
     const element = await figure.summon();
     if (!element) continue;
-    await element.command(words);
+    await element.command(words, CLICK);
     return;
   }
 }

@@ -343,6 +343,10 @@ impl App {
         RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player)
     }
 
+    pub(crate) fn is_full_page(&self) -> bool {
+        self.appearance.is_full_page
+    }
+
     pub(crate) fn has_trace(&self) -> bool {
         self.trace.borrow().is_some()
     }
@@ -362,12 +366,24 @@ impl App {
         self.player().update(action);
     }
 
+    /// Does something that is not the reader's work; see [`Session::set_scripted`].
+    pub(crate) fn as_script<T>(&self, act: impl FnOnce() -> T) -> T {
+        self.session.borrow_mut().set_scripted(true);
+        let result = act();
+        self.session.borrow_mut().set_scripted(false);
+        result
+    }
+
+    pub(crate) fn claim_changes(&self) {
+        self.session.borrow_mut().claim_changes();
+    }
+
     pub(crate) fn act_for_script(&self, action: Action) {
         let changes_cluster = action.changes_cluster();
         if matches!(action, Action::SeekTo { .. }) {
             self.prepare_to_seek();
         }
-        self.act(action);
+        self.as_script(|| self.act(action));
         if changes_cluster {
             self.session.borrow_mut().forget_episode();
             self.note_crash();

@@ -94,7 +94,7 @@ impl Playground {
     /// # Errors
     /// Fails if the text cannot be parsed or executed.
     pub fn phrase(&self, kind: &str, text: &str) -> Result<bool, JsError> {
-        let Some(answer) = self.with_app(|app| app.answer(kind, text)) else {
+        let Some(answer) = self.with_app(|app| app.as_script(|| app.answer(kind, text))) else {
             return Err(JsError::new("The playground has stopped."));
         };
         answer.map_err(|problem| {

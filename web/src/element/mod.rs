@@ -175,6 +175,12 @@ impl Playground {
         self.with_app(summary).unwrap_or(JsValue::NULL)
     }
 
+    /// Counts the script's changes to the cluster as the reader's work.
+    #[wasm_bindgen(js_name = claimChanges)]
+    pub fn claim_changes(&self) {
+        self.with_app(App::claim_changes);
+    }
+
     /// Encodes the current state. A playground that opens the code shows exactly the same moment.
     #[wasm_bindgen(js_name = getState)]
     pub fn state(&self) -> Option<String> {

@@ -30,7 +30,15 @@ impl Playground {
     /// Opens a code and shows any problem with it.
     fn try_open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
         let scope = if may_take_time { self.app.get() } else { None };
-        let Some(opened) = self.with_app(|app| app.open(code, scope.as_ref())) else {
+        // Only the full page opens the reader's links, and those may always take time.
+        let open = |app: &App| {
+            if may_take_time && app.is_full_page() {
+                app.open(code, scope.as_ref())
+            } else {
+                app.as_script(|| app.open(code, scope.as_ref()))
+            }
+        };
+        let Some(opened) = self.with_app(open) else {
             return Ok(false);
         };
         let error = opened.problem.as_ref().map(|problem| self.localize(problem));

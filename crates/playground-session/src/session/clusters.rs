@@ -178,6 +178,6 @@ impl Cluster {
     }
 
     fn can_go(&self) -> bool {
-        !self.undo_stack.has_work() && self.home.is_none()
+        !self.undo_stack.is_work && self.home.is_none()
     }
 }

@@ -14,7 +14,7 @@ use raft_sim::{Command, Moment};
 use super::Session;
 use super::first_steps::{self, Before, Departure, Episode, Goal};
 use super::screening::Screening;
-use super::workbench::Workbench;
+use super::workbench::{Origin, Workbench};
 
 impl Session {
     fn is_guided(&self) -> bool {
@@ -192,8 +192,7 @@ impl Session {
         let left = departure
             .and_then(|Departure { code, instruction, .. }| Some((self.take_replayed(&code)?.bench, instruction)));
         let (bench, instruction) = left.unwrap_or_else(|| (Workbench::opening(), "".into()));
-        self.bench.take_cluster_of(bench);
-        self.adopt_cluster();
+        self.show_cluster(bench, Origin::FirstSteps);
         self.follow_history();
         self.restore_instruction(&instruction, Default::default());
         if self.finished_episode().is_some() {

@@ -31,7 +31,7 @@ impl Session {
             // The history is replayed only if the user returns to it.
             let mut session = Session::with_bench(Workbench::replay(recording));
             session.restore_instruction(&saved.first_steps, Default::default());
-            session.bench.undo_stack.inherit();
+            session.bench.inherit();
             self.bench.clusters.push(session.bench.into_cluster().at(moment));
             self.make_previous_cluster_home(Some(saved));
         }
@@ -218,15 +218,30 @@ mod tests {
     }
 
     #[test]
-    fn closing_keeps_a_cluster_that_the_reader_has_started_or_returned_to_since() {
-        for action in [Action::Reset { seed: 5 }, Action::Undo] {
+    fn closing_leads_home_whatever_the_reader_has_started_in_the_example() {
+        let new_cluster = Action::SetServers { servers: 7 };
+        for actions in [
+            vec![new_cluster.clone()],
+            vec![new_cluster.clone(), Action::ReturnToExample],
+            vec![new_cluster, Action::WriteNext, Action::Reset { seed: 5 }],
+        ] {
             let mut session = session_with_branches();
-            open_example(&mut session, "roles");
-            session.update(action);
-            session.update(Action::WriteNext);
             let code = session.code();
+            open_example(&mut session, "roles");
+            actions.iter().for_each(|action| session.update(action.clone()));
             session.update(Action::CloseExample);
-            assert_eq!(session.code(), code);
+            assert_eq!((session.code(), session.scene().branches), (code, 1), "{actions:?}");
         }
+    }
+
+    #[test]
+    fn closing_keeps_the_home_that_undo_has_returned_to() {
+        let mut session = session_with_branches();
+        open_example(&mut session, "roles");
+        session.update(Action::Undo);
+        session.update(Action::WriteNext);
+        let code = session.code();
+        session.update(Action::CloseExample);
+        assert_eq!(session.code(), code);
     }
 }

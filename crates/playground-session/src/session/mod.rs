@@ -283,11 +283,24 @@ impl Session {
         self.example.attempt_mut()?.take_solution(self.bench.timeline())
     }
 
+    /// Says whether the embedding page's script acts from now on. A cluster that only a script has changed is nobody's
+    /// work, so it is dropped once a few others have followed it.
+    pub fn set_scripted(&mut self, is_scripted: bool) {
+        self.bench.is_scripted = is_scripted;
+    }
+
+    /// Counts a script's changes to the cluster on screen as the user's work, because the user has asked for them.
+    pub fn claim_changes(&mut self) {
+        if self.bench.undo_stack.has_changes() {
+            self.bench.note_work();
+        }
+    }
+
     /// Treats the moves that came with a link as the user's own, from before a reload.
     pub fn adopt_attempt(&mut self) {
         if let Some(attempt) = self.example.attempt_mut() {
             attempt.adopt_linked_moves();
-            self.bench.undo_stack.inherit();
+            self.bench.inherit();
         }
         self.bench.scenes.invalidate_all();
     }

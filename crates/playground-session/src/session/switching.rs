@@ -8,7 +8,8 @@
 //! - An *outage*, which is the simulation behind one row of the table of failures that the cluster can survive.
 //!
 //! Examples and outages are temporary. Opening one makes the user's own cluster the *home*, to which closing it
-//! returns. After a new cluster or a code there is no home, and only undo leads back.
+//! returns, whatever they start in the example. After a code, or a new cluster outside an example, there is no home, and
+//! only undo leads back.
 
 use std::rc::Rc;
 
@@ -19,6 +20,7 @@ use playground_view::failure_table::table_config;
 use raft_sim::{Code, CodeError, Config, Timeline};
 
 use super::example::{ActiveExample, ExampleState};
+use super::workbench::{Origin, Workbench};
 use super::{Action, LinkReplay, Replay, Session, opening};
 
 impl Session {
@@ -49,7 +51,8 @@ impl Session {
 
     fn take_over(&mut self, session: Session) {
         let old = std::mem::replace(self, session);
-        self.bench.succeed(old.bench);
+        let replayed = std::mem::replace(&mut self.bench, old.bench);
+        self.bench.replace(replayed, Origin::Link);
         self.questions = old.questions.carried_over();
         self.is_full_page = old.is_full_page;
         // The embedding page may be waiting for a goal, and must hear that it is gone.
@@ -126,17 +129,18 @@ impl Session {
         if config.check().is_err() {
             return;
         }
-        self.bench.restart(config, seed);
-        self.adopt_cluster();
+        self.show_cluster(Workbench::new(config, seed), Origin::New);
     }
 
-    /// Makes the cluster on screen the user's own, and forgets what belonged to the previous one.
-    pub(super) fn adopt_cluster(&mut self) {
-        self.forget_previous_cluster();
-        self.bench.clusters.forget_home();
-    }
-
-    fn forget_previous_cluster(&mut self) {
+    /// Replaces the cluster on screen, and forgets what belonged to it.
+    pub(super) fn show_cluster(&mut self, new: Workbench, origin: Origin) {
+        let is_temporary = matches!(origin, Origin::Example | Origin::Outage);
+        let home = if is_temporary { self.next_home() } else { None };
+        self.bench.replace(new, origin);
+        self.make_previous_cluster_home(home);
+        if !is_temporary && self.example.open().is_none() {
+            self.bench.clusters.forget_home();
+        }
         self.example.forget_closed();
         self.questions.close();
         self.prepared_history = None;
@@ -152,16 +156,10 @@ impl Session {
             Some(prepared) if *prepared.recording() == recording => *prepared,
             _ => Timeline::replay(recording),
         };
-        let home = self.next_home();
 
         // Note the user's own configuration, so that clusters started after this example do not inherit its settings.
-        // Any previous example must be closed first: `next_config` only reverts the settings of a closed example.
-        self.example.close(self.bench.timeline());
-        let config_before = self.example.next_config(self.timeline());
-
-        self.questions.close();
-        self.bench.open(timeline);
-        self.make_previous_cluster_home(home);
+        let config_before = self.example.own_config(self.timeline());
+        self.show_cluster(Workbench::of(timeline), Origin::Example);
         self.example = ExampleState::Open(ActiveExample::open(example, stop, config_before, &mut self.bench));
     }
 
@@ -177,11 +175,8 @@ impl Session {
             return;
         }
         let (recording, moment) = recording_of(&config, outage);
-
-        let home = self.next_home();
-        self.bench.restart(config, recording.seed);
-        self.make_previous_cluster_home(home);
-        self.forget_previous_cluster();
-        self.bench.show_run(recording, moment.step);
+        self.show_cluster(Workbench::replay(recording), Origin::Outage);
+        self.bench.playhead.advance_to_step(moment.step);
+        self.bench.playhead.finish_jump();
     }
 }

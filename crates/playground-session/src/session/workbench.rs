@@ -23,6 +23,7 @@ use playground_view::{SessionView, followed};
 use raft_core::Instant;
 use raft_sim::{Command, Config, Moment, Recording, Timeline, World};
 
+pub(crate) use self::replacing::Origin;
 use super::announcer::LastAction;
 use super::clusters::Clusters;
 use super::first_steps::FirstSteps;
@@ -50,6 +51,8 @@ pub(crate) struct Workbench {
     pub(crate) first_steps: FirstSteps,
     pub(crate) random_faults: Option<RandomFaults>,
     pub(crate) scenes: SceneCache,
+    /// Set while the embedding page's script acts, and not the user.
+    pub(crate) is_scripted: bool,
 }
 
 /// What a step that violates a guarantee does to playback.
@@ -78,13 +81,27 @@ impl Workbench {
             first_steps: FirstSteps::default(),
             random_faults: None,
             scenes: SceneCache::default(),
+            is_scripted: false,
         }
     }
 
     /// A recording, paused at its start. Its future has not been reached yet, so the time slider does not show it.
     pub(crate) fn replay(recording: Recording) -> Workbench {
-        let mut bench = Workbench::new(recording.config.clone(), recording.seed);
-        bench.replace_timeline(Timeline::replay(recording));
+        Workbench::of(Timeline::replay(recording))
+    }
+
+    /// A recording, paused at a moment.
+    pub(crate) fn replay_to(recording: Recording, moment: Moment) -> Workbench {
+        let mut bench = Workbench::replay(recording);
+        bench.playhead.skip_to(moment);
+        bench
+    }
+
+    /// A timeline, paused at its cursor.
+    pub(crate) fn of(timeline: Timeline) -> Workbench {
+        let Recording { config, seed, .. } = timeline.recording();
+        let mut bench = Workbench::new(config.clone(), *seed);
+        bench.replace_timeline(timeline);
         bench
     }
 
@@ -264,9 +281,21 @@ impl Workbench {
 
         let branches_before = self.timeline().branches().len();
         record(&mut self.undo_stack, command, &mut self.playhead);
+        self.note_work();
         if self.timeline().branches().len() > branches_before {
             self.drop_surplus_branches();
         }
+    }
+
+    /// Makes the cluster the user's work, which is never dropped, unless a script is acting.
+    pub(crate) fn note_work(&mut self) {
+        self.undo_stack.is_work |= !self.is_scripted;
+    }
+
+    /// Counts the commands that the cluster came with as the user's, although they cannot be undone.
+    pub(crate) fn inherit(&mut self) {
+        self.undo_stack.is_inherited = true;
+        self.note_work();
     }
 
     /// Drops whatever has been played beyond a limit, and pauses there.
@@ -305,10 +334,7 @@ impl Workbench {
         let mut branches = self.timeline().branches().iter();
         match branches.rposition(|branch| branch.recording == *recording) {
             Some(index) => self.switch_to_branch(index),
-            None => {
-                let old = self.begin_cluster(recording.clone());
-                self.clusters.push(old);
-            }
+            None => self.replace(Workbench::replay(recording.clone()), Origin::Example),
         }
     }
 

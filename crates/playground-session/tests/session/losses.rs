@@ -179,3 +179,31 @@ fn many_branches_and_clusters_displace_none_of_the_users() {
         assert_eq!(User::after(&moves).lost(), None);
     }
 }
+
+#[test]
+fn only_the_latest_clusters_of_a_script_are_kept() {
+    let mut user = User::after(&[Move::Act(Action::Toggle { server: 2 })]);
+    let session = &mut user.session;
+    for seed in 0..100 {
+        session.set_scripted(true);
+        if seed % 2 == 0 {
+            session.update(Action::Reset { seed });
+        } else {
+            let mut linked = Session::new(seed);
+            linked.update(Action::Crash { server: 3 });
+            session.open_code(&linked.code()).unwrap();
+        }
+        session.update(Action::Crash { server: 1 });
+        session.set_scripted(false);
+        // The reader has clicked a link that gives this command.
+        if seed == 20 {
+            session.claim_changes();
+            user.made.push(session.timeline().recording().clone());
+        }
+    }
+    let mut seeds: Vec<u64> = user.explore().iter().map(|found| found.seed).collect();
+    seeds.sort_unstable();
+    seeds.dedup();
+    assert!(seeds.len() < 15, "{seeds:?}");
+    assert_eq!(user.lost(), None);
+}

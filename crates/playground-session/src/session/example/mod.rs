@@ -73,6 +73,14 @@ impl ExampleState {
         }
     }
 
+    /// Like [`ExampleState::next_config`], but as if an open example had been closed.
+    pub(crate) fn own_config(&self, timeline: &Timeline) -> Config {
+        match self {
+            ExampleState::Open(open) => open.closed(timeline).next_config(current_config(timeline)),
+            _ => self.next_config(timeline),
+        }
+    }
+
     /// The cluster that a reset would start, if a closed example makes it differ from the one in `timeline`.
     pub(crate) fn next_cluster(&self, timeline: &Timeline) -> Option<Timeline> {
         let is_closed = matches!(self, ExampleState::Closed(_));

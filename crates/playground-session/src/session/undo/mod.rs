@@ -30,7 +30,9 @@ pub(crate) struct UndoStack {
     /// The moments of the random faults' commands in any branch, except those at which the user has acted in another.
     random_turns: BTreeSet<Moment>,
     /// Whether the cluster came with commands that the user may have made, as after a reload.
-    is_inherited: bool,
+    pub(crate) is_inherited: bool,
+    /// Whether any command is the user's, and not merely that of the embedding page's script.
+    pub(crate) is_work: bool,
     /// Whether the user has started a puzzle again, so that the previous cluster is their previous attempt.
     pub(crate) follows_attempt: bool,
 }
@@ -116,19 +118,9 @@ impl UndoStack {
         Some(&change.commands)
     }
 
-    /// Counts the commands that the cluster came with as the user's work, although they cannot be undone.
-    pub(crate) fn inherit(&mut self) {
-        self.is_inherited = true;
-    }
-
     /// Whether any command has been added to the cluster since it was opened.
     pub(crate) fn has_changes(&self) -> bool {
         !self.changes.is_empty() || !self.random_turns.is_empty()
-    }
-
-    /// Whether the cluster has a history that the user could not simply open again.
-    pub(crate) fn has_work(&self) -> bool {
-        self.has_changes() || self.is_inherited
     }
 
     pub(crate) fn undo_name(&self, current: &Recording) -> Option<Text> {

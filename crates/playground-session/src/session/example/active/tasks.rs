@@ -18,7 +18,7 @@ use super::ActiveExample;
 use crate::session::example::goals::Goals;
 use crate::session::example::puzzle::PuzzleAttempt;
 use crate::session::example::task::Task;
-use crate::session::workbench::Workbench;
+use crate::session::workbench::{Origin, Workbench};
 
 impl ActiveExample {
     pub(crate) fn has_task(&self) -> bool {
@@ -54,7 +54,8 @@ impl ActiveExample {
     pub(crate) fn open_proof(&mut self, code: Rc<str>, bench: &mut Workbench) {
         self.begin_attempt(bench);
         if let Some((recording, end)) = self.attempt_mut().and_then(|attempt| attempt.load_proof(code)) {
-            bench.show_attempt(recording.with_stops_of(&self.recording), end, false);
+            let proof = Workbench::replay_to(recording.with_stops_of(&self.recording), end);
+            bench.replace(proof, Origin::Attempt { is_retry: false });
         }
     }
 
@@ -103,12 +104,11 @@ impl ActiveExample {
             return;
         };
         attempt.shows_hint = self.attempt().is_some_and(|attempt| attempt.shows_hint);
-        let initial_recording = attempt.goals.judge.start().clone();
-        let replaces_attempt = self.attempt().is_some() && attempt.is_about(bench.timeline().recording());
-        bench.show_attempt(
-            initial_recording.with_stops_of(&self.recording),
-            attempt.goals.begin,
-            replaces_attempt,
+        let start = attempt.goals.judge.start().clone().with_stops_of(&self.recording);
+        let is_retry = self.attempt().is_some() && attempt.is_about(bench.timeline().recording());
+        bench.replace(
+            Workbench::replay_to(start, attempt.goals.begin),
+            Origin::Attempt { is_retry },
         );
         self.set_reached(1);
         self.task = Some(Task::Puzzle(Box::new(attempt)));
