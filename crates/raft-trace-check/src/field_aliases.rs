@@ -5,7 +5,6 @@ use std::collections::HashMap;
 use playground_text::shortened;
 
 use crate::json::{self, JsonValue};
-use crate::native::letters;
 
 /// Each field with its aliases, in lower case and without punctuation.
 const ALIASES: [(&str, &str); 7] = [
@@ -17,6 +16,14 @@ const ALIASES: [(&str, &str); 7] = [
     ("commit", "commitindex commitidx committed"),
     ("log", "logs entries lastidx lastindex lastlogindex"),
 ];
+
+/// Normalizes a name to lowercase letters and digits, so that `prev_log_index` matches `PrevLogIndex`.
+pub fn letters(name: &str) -> String {
+    // ASCII lowercasing is enough for the known names, and faster: almost every line has one.
+    let mut letters = name.to_ascii_lowercase();
+    letters.retain(char::is_alphanumeric);
+    letters
+}
 
 /// How deeply nested a field may be.
 const DEPTH_MAX: u8 = 3;

@@ -70,9 +70,10 @@ pub use violation::{Fact, Guarantee, Step, Verdict, Violation};
 #[doc(hidden)]
 pub mod internal {
     pub use crate::diagnosis::{has_led, indexes};
+    pub use crate::field_aliases::letters;
     pub use crate::limits::{Limits, TooLarge};
     pub use crate::mistake::{Reach, Scope, find as find_mistake};
-    pub use crate::native::{letters, role as parse_role};
+    pub use crate::native::role as parse_role;
     pub use crate::problem::without_own_names;
     pub use crate::test_notes::{NO_HINTS, TEST_FAILED, TestFailure, withhold_verdict};
 }

@@ -11,6 +11,7 @@ use std::borrow::Cow;
 
 use playground_text::shortened;
 
+use crate::field_aliases::letters;
 use crate::history::{Members, Role, ServerId};
 use crate::json::{self, JsonValue, Malformed};
 use crate::log::EntryId;
@@ -295,14 +296,6 @@ fn lower_case(key: &str) -> Cow<'_, str> {
     } else {
         Cow::Borrowed(key)
     }
-}
-
-/// Normalizes a name to lowercase letters and digits, so that `prev_log_index` matches `PrevLogIndex`.
-pub fn letters(name: &str) -> String {
-    // ASCII lowercasing is enough for the known names, and faster: almost every line has one.
-    let mut letters = name.to_ascii_lowercase();
-    letters.retain(char::is_alphanumeric);
-    letters
 }
 
 /// Recognizes a role however a program spells it, such as `StateLeader`.

@@ -47,7 +47,7 @@ pub(super) fn classes(page: &Page) -> Classes {
         page.appearance.replacement.map(|_| "replaced"),
         show.has(PartSet::TIME).then_some("has-time"),
         show.has(PartSet::CONTROLS).then_some("has-controls"),
-        has_stops(page).then_some("has-steps"),
+        page.has_stops().then_some("has-steps"),
         has_table_key(page).then_some("has-table-key"),
     )
 }
@@ -90,11 +90,6 @@ fn example_part(page: &Page, view: fn(&example::Props) -> Html) -> Option<Part> 
     }
     let open = page.scene.example.clone()?;
     Some(Part::new(view, parts::guide::example_props(page, open)))
-}
-
-pub(super) fn has_stops(page: &Page) -> bool {
-    let open = page.scene.example.as_ref();
-    page.appearance.show.has_captions() && open.is_some_and(|open| open.example.has_captions())
 }
 
 /// Whether the log table gets a key that explains its marks.
@@ -162,7 +157,7 @@ fn control_row(page: &Page) -> Option<Part> {
     };
     let menu = figure_menu::Props {
         picture: page.switchable_picture(),
-        stops: open.filter(|_| has_stops(page)).cloned(),
+        stops: open.filter(|_| page.has_stops()).cloned(),
         lines: lines.clone(),
         has_ring: page.appearance.pictures().has(PartSet::RING),
         is_readonly: page.appearance.is_readonly,
@@ -205,7 +200,7 @@ fn controls(page: &Page) -> Controls {
     let Page { scene, appearance, .. } = page;
     let shows_controls = appearance.show.has(PartSet::CONTROLS);
     match &scene.example {
-        Some(open) if has_stops(page) && !open.has_left => Controls::Stops {
+        Some(open) if page.has_stops() && !open.has_left => Controls::Stops {
             open: open.clone(),
             guess: guess(page),
             playing: scene.playing,
@@ -230,7 +225,7 @@ fn steps_to_goal(Page { scene, appearance, .. }: &Page) -> bool {
 }
 
 fn has_left_stops(page: &Page) -> bool {
-    has_stops(page) && page.scene.example.as_ref().is_some_and(|open| open.has_left)
+    page.has_stops() && page.scene.example.as_ref().is_some_and(|open| open.has_left)
 }
 
 /// The text in the control row. It invites the reader to click a server, if that is possible and no label does. In a

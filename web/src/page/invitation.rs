@@ -3,7 +3,7 @@
 use playground_session::model::PartSet;
 use playground_session::picture::Clock;
 
-use super::{Layout, Page, figure};
+use super::{Layout, Page};
 use crate::guide::figure_row::Prompt;
 use crate::ring::invitation::{self, Invitation};
 use crate::ui::Part;
@@ -37,7 +37,7 @@ fn label_props(page: &Page) -> Option<invitation::Props> {
 /// Whether this is an embed with buttons of its own.
 fn has_controls(page: &Page) -> bool {
     let show = page.appearance.show;
-    show != PartSet::ALL && (show.has(PartSet::CONTROLS) || figure::has_stops(page))
+    show != PartSet::ALL && (show.has(PartSet::CONTROLS) || page.has_stops())
 }
 
 /// The invitation, unless the reader cannot act, has a task, or has steps left to read.
@@ -45,7 +45,7 @@ fn due(page: &Page) -> Invitation {
     let Page { scene, appearance, .. } = page;
     let is_led = match &scene.example {
         Some(open) if open.example.has_captions() && page.layout() == Layout::Article => true,
-        Some(open) if figure::has_stops(page) && !open.has_left => open.is_running || open.reached < open.stop_count(),
+        Some(open) if page.has_stops() && !open.has_left => open.is_running || open.reached < open.stop_count(),
         _ => scene
             .lines
             .as_ref()

@@ -171,7 +171,12 @@ impl Page<'_> {
     }
 
     fn is_captioned_figure(&self) -> bool {
-        self.layout() == Layout::Figure && figure::has_stops(self)
+        self.layout() == Layout::Figure && self.has_stops()
+    }
+
+    fn has_stops(&self) -> bool {
+        let open = self.scene.example.as_ref();
+        self.appearance.show.has_captions() && open.is_some_and(|open| open.example.has_captions())
     }
 
     fn is_editing(&self) -> bool {

@@ -8,10 +8,9 @@ use std::rc::Rc;
 use playground_model::example::{ExampleKind, OpenExample};
 use raft_sim::{pack, unpack};
 
-use super::link::{LinkError, field_in};
+use super::link::{HAND_IN_FIELD, LinkError, field_in};
 use super::{Lesson, NOTE_MAX, TITLE_MAX, records, truncated};
 
-pub(super) const FIELD: &str = "&by=";
 const VERSION: &str = "b1.";
 /// The task name shared by all homework lessons. One name is enough, because opening another lesson replaces the
 /// student's name and answer anyway.
@@ -88,13 +87,13 @@ impl HandIn {
         }
         let mut record = String::new();
         records::write(&mut record, &fields);
-        Some(format!("{FIELD}{VERSION}{}", pack(&record)))
+        Some(format!("{HAND_IN_FIELD}{VERSION}{}", pack(&record)))
     }
 
     /// The hand-in in a link. Returns `None` if the link has no `&by=` field, and an error if it is
     /// damaged.
     pub fn in_link(link: &str) -> Option<Result<HandIn, LinkError>> {
-        let code = field_in(link, FIELD)?;
+        let code = field_in(link, HAND_IN_FIELD)?;
         // The field does not name its task, so take that from the rest of the link.
         let task = match Lesson::in_link(link) {
             Some(_) => HOMEWORK,

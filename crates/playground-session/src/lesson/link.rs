@@ -21,6 +21,7 @@ use super::{Lesson, LinkTarget, MOMENTS_MAX, Moment, NOTE_MAX, TITLE_MAX, record
 
 const VERSION: &str = "l1.";
 pub(super) const FIELD: &str = "&lesson=";
+pub(super) const HAND_IN_FIELD: &str = "&by=";
 /// Enough for the maximum number of moments, each with the longest code and the longest note.
 const BYTES_MAX: usize = 10 << 20;
 
@@ -91,7 +92,7 @@ pub fn homework_suffix(lesson: &Lesson) -> Option<String> {
 
 /// Splits a link's fragment into what it opens, and its optional `Lesson` and `HandIn` fields.
 pub(super) fn split_fields(fragment: &str) -> (&str, &str) {
-    let field_starts = [FIELD, super::hand_in::FIELD]
+    let field_starts = [FIELD, HAND_IN_FIELD]
         .into_iter()
         .filter_map(|field| fragment.find(field));
     fragment.split_at(field_starts.min().unwrap_or(fragment.len()))
