@@ -138,9 +138,10 @@ impl Session {
         }
     }
 
-    /// Whether the reader has finished the lesson, and is now paused in the past.
+    /// Whether the reader has finished the lesson, and is now paused so far in the past that an action would branch.
     fn has_rewound(&self) -> bool {
-        let is_in_past = self.timeline().moment() < self.timeline().end();
+        let timeline = self.timeline();
+        let is_in_past = timeline.moment() < timeline.end() && timeline.is_future_worth_keeping();
         let is_finished = self.bench.first_steps.progress.is_finished();
         is_finished && is_in_past && !self.is_playing() && self.episode().is_none() && self.is_guided()
     }

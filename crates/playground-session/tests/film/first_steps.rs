@@ -85,6 +85,25 @@ fn each_button_leads_to_its_conclusion_whenever_the_reader_begins() {
 }
 
 #[test]
+fn only_a_rewind_that_can_leave_a_branch_promises_one() {
+    for (back_us, has_branch) in [(20_000, false), (500_000, true)] {
+        let session = &mut visit(0);
+        follow(session, INSTRUCTIONS);
+        let end_us = session.end_us() + 1_000_000;
+        for action in [
+            Action::Pause,
+            Action::SeekTo { us: end_us },
+            Action::SeekTo { us: end_us - back_us },
+        ] {
+            session.update(action);
+        }
+        assert_eq!(session.scene().first_steps == Prompt::Rewound, has_branch);
+        session.update(Action::Crash { server: 1 });
+        assert_eq!(session.scene().branches > 0, has_branch);
+    }
+}
+
+#[test]
 fn after_the_summary_a_change_to_the_past_has_another_outcome() {
     let session = &mut visit(0);
     follow(session, INSTRUCTIONS);

@@ -219,7 +219,8 @@ impl Timeline {
     }
 
     /// Whether the history after the cursor is kept as a branch when a command changes it.
-    pub(super) fn is_future_worth_keeping(&self) -> bool {
+    #[must_use]
+    pub fn is_future_worth_keeping(&self) -> bool {
         let has_commands = self.player.commands_done < self.recording.commands.len();
         has_commands || self.end.at.0 - self.player.world.now().0 >= BRANCH_US_MIN
     }
