@@ -24,6 +24,11 @@ test("the number of servers follows the members", async ({ page }) => {
   await playground.call("seek", 2_000_000);
   const sizes = playground.host.getByRole("group", { name: t("cluster.servers"), exact: true });
   await expect(sizes.getByRole("button", { pressed: true })).toHaveText("6");
+
+  const rates = playground.host.getByRole("group", { name: t("cluster.writes_per_second"), exact: true });
+  await rates.getByRole("button").nth(1).click();
+  await expect.poll(async () => (await playground.snapshot()).nowUs).toBeLessThan(2_000_000);
+  expect((await playground.snapshot()).servers, "the next cluster has that size").toHaveLength(6);
 });
 
 test("an input method's Enter does not open a search result", async ({ page }) => {

@@ -17,6 +17,7 @@ use playground_model::example::Example;
 use playground_model::zones::Outage;
 use playground_view::failure_table::recording_of;
 use playground_view::failure_table::table_config;
+use playground_view::menu::member_changes;
 use raft_sim::{Code, CodeError, Config, Timeline};
 
 use super::example::{ActiveExample, ExampleState};
@@ -120,6 +121,11 @@ impl Session {
     /// Starts a new cluster with the same seed and one change to the configuration.
     pub(super) fn restart_with(&mut self, change: impl FnOnce(&mut Config)) {
         let mut config = self.example.next_config(self.timeline());
+        // The user gets as many servers as the menu shows. A script's attributes have a number of their own.
+        let members = member_changes(self.world()).members;
+        if members != self.world().config().servers && config.zones.is_empty() && !self.bench.is_scripted {
+            config.servers = members;
+        }
         change(&mut config);
         self.restart(config, self.seed());
     }
