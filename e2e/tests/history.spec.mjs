@@ -172,3 +172,84 @@ test("the theme and the language carry over to the tutorial and the comparison, 
   await expect(root).toHaveAttribute("lang", "en");
   await expect(playground.host.locator(".playground")).toHaveAttribute("data-theme", "dark");
 });
+
+const branchesButton = (playground, count) => playground.button(t("controls.branches", count));
+
+/** Crashes S1, rewinds and crashes S4 instead, plays on and rewinds again. Returns the end of the first branch. */
+async function makeTwoBranches(playground) {
+  const { nowUs } = await playground.snapshot();
+  await playground.shape(1).click();
+  await playground.call("seek", nowUs + 900_000);
+  const first = await readShownState(playground);
+  await playground.call("seek", nowUs - 50_000);
+  await playground.shape(4).click();
+  await playground.call("seek", nowUs + 1_500_000);
+  await playground.call("seek", nowUs + 500_000);
+  return first;
+}
+
+const RETURNS = {
+  "a reload": (page) => page.reload(),
+  "another page and Back": async (page) => {
+    await page.goto("example.html");
+    await page.goBack();
+  },
+};
+
+for (const [name, leaveAndReturn] of Object.entries(RETURNS)) {
+  test(`${name} keeps the branches, the end of the history and the earlier clusters`, async ({ page }) => {
+    const playground = await Playground.openWithLeader(page);
+    await playground.shape(2).click();
+    const earlier = await readShownState(playground);
+    await playground.fromMore(t("controls.new_cluster"));
+    await playground.call("pause");
+    await playground.call("seek", 1_000_000);
+    const first = await makeTwoBranches(playground);
+    const shown = await readShownState(playground);
+
+    for (const round of [1, 2]) {
+      await leaveAndReturn(page);
+      await playground.ready();
+      await expectShown(playground, shown, `round ${round}`);
+    }
+    await playground.button(t("controls.back_to_present")).click();
+    await playground.call("pause");
+    expect((await playground.snapshot()).nowUs).toBeGreaterThanOrEqual(2_500_000);
+    await branchesButton(playground, 2).click();
+    await playground.button(t("time.switch")).click();
+    await expectShown(playground, first, "the first branch");
+    await playground.host.locator(".undo").click();
+    await expectShown(playground, earlier, "undo");
+  });
+}
+
+test("a reload in an example keeps the branches of the example and of the reader’s cluster", async ({ page }) => {
+  const playground = await Playground.openWithLeader(page);
+  await makeTwoBranches(playground);
+  const own = await readShownState(playground);
+  await page.goto("index.html?seed=7#example=partition&step=2");
+  await expect.poll(() => playground.snapshot()).toMatchObject({ example: { step: 2 }, playing: false });
+  await playground.call("pause");
+  await makeTwoBranches(playground);
+  const experiment = await readShownState(playground);
+  const count = await playground.host.locator(".opens-branches").textContent();
+
+  await page.reload();
+  await playground.ready();
+  await expectShown(playground, experiment, "reload");
+  await expect(playground.host.locator(".opens-branches")).toHaveText(count);
+  await playground.host.locator(".example .close").click();
+  await expectShown(playground, own, "Close");
+  await expect(branchesButton(playground, 2)).toBeVisible();
+});
+
+test("the page says so if the storage refuses the reader’s work", async ({ page }) => {
+  const playground = await Playground.openWithLeader(page);
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("The quota has been exceeded.", "QuotaExceededError");
+    };
+  });
+  await playground.shape(2).click();
+  await expect(playground.host.getByText(t("problems.work_not_stored"))).toBeVisible();
+});

@@ -24,7 +24,7 @@ export function detach(instance, playground) {
   const trace = opener.traceAddress();
   // The visit of a playing example has only its step.
   playground.pause();
-  const visit = playground.visit();
+  const visit = playground.wholeVisit();
   const request = readRequest(element);
 
   instance.enqueue("replacement", (next) => {

@@ -138,7 +138,10 @@ export class Playground {
   /** Returns whether the value is valid. */
   change(name: string, value: string): boolean;
   /** Shows an error and sends the `error` notice. An empty `kind` clears the error. */
-  report(kind: "" | "command" | "rule" | "server" | "step" | "no-leader" | "not-loaded" | "png", detail: string): void;
+  report(
+    kind: "" | "command" | "rule" | "server" | "step" | "no-leader" | "not-loaded" | "png" | "not-stored",
+    detail: string,
+  ): void;
   /** Shows why the requested file could not be loaded. */
   notOpened(why: string): void;
   /** Asks for a `rendered` notice once the effects of all earlier calls are in the document. */
@@ -156,7 +159,7 @@ export class Playground {
   isLoading(): boolean;
   hasTrace(): boolean;
   /** Opens a recording and returns whether it is valid. If `mayTakeTime`, a long one opens in the background. */
-  openCode(code: string, mayTakeTime: boolean): boolean;
+  openCode(code: string, mayTakeTime: boolean, isScripted: boolean): boolean;
   openExample(target: Target): void;
   /** Opens an example or a scenario at once, if it has been loaded before. Returns whether it has. */
   reopenExample(target: Target): boolean;
@@ -186,8 +189,8 @@ export class Playground {
    */
   playDraft(text: string, id: string, line?: number): void;
   goToLine(line: number): void;
-  /** Stores what the page shows before it returns. */
-  storeVisit(): void;
+  /** Stores what the page shows before it returns. Returns whether the storage has taken all of it. */
+  storeVisit(): boolean;
   /** Restores this result of `visit`, or else what `storeVisit` stored. */
   restoreVisit(visit?: string): void;
   /** A copy of the history for making clips. The caller frees it. */
@@ -198,6 +201,8 @@ export class Playground {
   script(untilUs: number | undefined, watcher: Watcher): Promise<string | undefined>;
   /** Serializes what the page shows, for `returnTo` or `restoreVisit`. Empty for a trace. */
   visit(): string;
+  /** Like `visit`, but with all of the reader's clusters and branches. */
+  wholeVisit(): string;
   returnTo(visit: string): void;
   /** The open puzzle or homework and the reader's work on it, for `restoreVisit`. Undefined if neither is open. */
   work(): string | undefined;

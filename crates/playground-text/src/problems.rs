@@ -45,6 +45,8 @@ crate::texts! {
 
     // The program itself.
     language_not_loaded = "The other language could not be loaded. Please try again.", "另一种语言的文字无法加载，请重试。";
+    work_not_stored = "The browser’s storage is full or blocked, so a reload may lose some of your work. Copy a link to what you need.",
+        "浏览器的存储空间已满或被禁用，刷新后可能丢失部分内容。请先复制所需内容的链接。";
     examples_not_loaded = "The examples could not be loaded.", "示例加载失败。";
     try_again = "Try again", "重试";
     stopped = "The playground has stopped.", "演练场停止运行了。";

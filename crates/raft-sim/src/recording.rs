@@ -76,6 +76,12 @@ impl Recording {
         }
     }
 
+    /// Whether two recordings begin alike, so that their histories can differ only by their commands.
+    #[must_use]
+    pub fn is_same_cluster(&self, other: &Recording) -> bool {
+        (&self.config, self.seed) == (&other.config, other.seed)
+    }
+
     /// The moment at which the histories of two recordings of the same cluster diverge; `None` if they never do.
     #[must_use]
     pub fn diverges_at(&self, other: &Recording) -> Option<Moment> {

@@ -117,7 +117,7 @@ export async function runCommands(instance, commandLine, isClicked) {
       showFailure(instance, command, reason);
       throw reason;
     } finally {
-      if (isClicked) instance.playground?.claimChanges();
+      if (isClicked && !signal.aborted) instance.playground?.claimChanges();
     }
     if (result === false) throw new Error(`"${command}" failed.`);
   }

@@ -69,7 +69,8 @@ export function followHistory(instance) {
     addEventListener(name, () => (hasActed = true), { capture: true });
   }
 
-  addEventListener("pagehide", () => leaveEntry(instance));
+  // Another page in this tab may store its own clusters before the reader comes back.
+  addEventListener("pagehide", () => leaveEntry(instance, instance.playground?.wholeVisit()));
   addEventListener("popstate", (event) => switchEntry(instance, event));
 
   const suppressIfRestored = (/** @type {Event} */ event) => {
@@ -79,9 +80,9 @@ export function followHistory(instance) {
 }
 
 /** @param {Lifecycle} instance */
-function leaveEntry(instance) {
+function leaveEntry(instance, visit = visitOf(instance)) {
   // Until the element is ready, the entry's stored visit has not been restored and must not be overwritten.
-  if (instance.opener.isInPage() && instance.isReady) storeVisit(visitOf(instance));
+  if (instance.opener.isInPage() && instance.isReady) storeVisit(visit);
 }
 
 /**

@@ -73,10 +73,17 @@ dropCopiedMark().catch(() => {});
 /** @param {Lifecycle} instance */
 export function keepSavingVisit(instance) {
   const { element, opener } = instance;
+  let hasActed = false;
+  let hasWarned = false;
   const save = () => {
     const { playground } = instance;
     if (!element.isConnected || !playground) return;
-    playground.storeVisit();
+    const isWhole = playground.storeVisit();
+    // A reader who has only watched has nothing to lose.
+    if (!isWhole && hasActed && !hasWarned) {
+      hasWarned = true;
+      playground.report("not-stored", "");
+    }
     write(LEFT_AT_KEY, entryName() ?? location.href);
     write(LINK_KEY, opener.hasTrace ? null : `${location.href.split("#")[0]}#${playground.getState()}`);
   };
@@ -94,7 +101,11 @@ export function keepSavingVisit(instance) {
 
   // The action's result is drawn first.
   const saveAfterInput = saverAfter(afterFrame);
-  for (const name of INPUT_EVENTS) addEventListener(name, saveAfterInput, { capture: true });
+  const onInput = () => {
+    hasActed = true;
+    saveAfterInput();
+  };
+  for (const name of INPUT_EVENTS) addEventListener(name, onInput, { capture: true });
   const saveSoon = saverAfter(() => new Promise((due) => setTimeout(due, PLAYBACK_MS)));
   element.addEventListener("raft-change", saveSoon);
   // A browser can discard a hidden tab without firing `pagehide`.

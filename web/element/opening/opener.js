@@ -209,7 +209,7 @@ export class Opener {
    */
   #startCluster(playground, { content, state, seed, playsOpening }, isKnown) {
     const code = content.code ?? state;
-    const isValid = code ? playground.openCode(code, !isKnown) : playground.change("seed", seed);
+    const isValid = code ? playground.openCode(code, !isKnown, /* isScripted */ true) : playground.change("seed", seed);
     if (playsOpening && playground.startOpening()) this.#autoplay();
     if (!playground.isLoading()) this.onSettled(isValid ? "recording" : undefined);
   }
@@ -431,7 +431,7 @@ export class Opener {
     this.#opensTable = opensTable;
     this.#instance.enqueue("replacement", (playground) => {
       this.cancel();
-      playground.openCode(code, /* mayTakeTime */ true);
+      playground.openCode(code, /* mayTakeTime */ true, /* isScripted */ false);
       this.#openLinkedTable();
     });
   }

@@ -141,6 +141,7 @@ impl App {
             // Restoring the page's saved state (a "visit") after a reload or the browser's Back or Forward.
             LessonIntent::Returned(text) => return self.on_returned(ctx, classroom, text),
             LessonIntent::PageReloaded(text) => return self.restore_visit(ctx, classroom, text),
+            LessonIntent::ReloadPrepared(text) => return self.on_reload_prepared(ctx, classroom, text),
             LessonIntent::AdoptAttempt => {
                 classroom.awaits_own_attempt = false;
                 self.session.get_mut().adopt_attempt();
@@ -300,7 +301,7 @@ impl App {
         // A reload restores puzzle moves through a link, so they look like someone else's until they are adopted.
         let practice = self.drawing.scene.practice.as_ref();
         let attempt = practice.and_then(|practice| practice.attempt.as_ref());
-        if classroom.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link) {
+        if classroom.awaits_own_attempt && attempt.is_some_and(|attempt| attempt.is_from_link || !self.is_loading()) {
             self.ui.send(LessonIntent::AdoptAttempt);
         }
 

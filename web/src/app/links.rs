@@ -45,7 +45,7 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<M
         replay = Some(outcome);
     } else if let Some(runner) = runner {
         runner.show_progress(link.progress());
-        spawn_local(finish_in_background(link, runner));
+        spawn_local(finish_in_background(link, session.is_scripted(), runner));
     }
     OpenedLink {
         is_valid: true,
@@ -54,9 +54,10 @@ pub(super) fn open(session: &mut Session, code: &str, runner: Option<JobRunner<M
     }
 }
 
-async fn finish_in_background(mut link: LinkReplay, mut runner: JobRunner<Msg>) {
+async fn finish_in_background(mut link: LinkReplay, is_scripted: bool, mut runner: JobRunner<Msg>) {
     while runner.checkpoint(|| link.progress()).await {
-        if let Some((session, replay)) = link.advance() {
+        if let Some((mut session, replay)) = link.advance() {
+            session.set_scripted(is_scripted);
             return runner.finish(Msg::Replayed(Box::new(session), replay.problem()));
         }
     }

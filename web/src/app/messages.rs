@@ -234,7 +234,8 @@ impl App {
             Msg::TraceWritten(file) => script.notify_with("trace-file", &file),
             Msg::ScriptWritten(source) => script.notify("edit", &["", &source]),
             Msg::Replayed(session, problem) => {
-                self.session.get_mut().replace_with(*session);
+                let is_scripted = session.is_scripted();
+                self.acting(is_scripted, || self.session.borrow_mut().replace_with(*session));
                 self.report_problems(ctx, problem.into_iter().collect());
                 script.notify("opened", &"recording");
             }

@@ -343,10 +343,6 @@ impl App {
         RefMut::map(self.session.borrow_mut(), |session| session as &mut dyn Player)
     }
 
-    pub(crate) fn is_full_page(&self) -> bool {
-        self.appearance.is_full_page
-    }
-
     pub(crate) fn has_trace(&self) -> bool {
         self.trace.borrow().is_some()
     }
@@ -368,7 +364,11 @@ impl App {
 
     /// Does something that is not the reader's work; see [`Session::set_scripted`].
     pub(crate) fn as_script<T>(&self, act: impl FnOnce() -> T) -> T {
-        self.session.borrow_mut().set_scripted(true);
+        self.acting(true, act)
+    }
+
+    pub(crate) fn acting<T>(&self, is_scripted: bool, act: impl FnOnce() -> T) -> T {
+        self.session.borrow_mut().set_scripted(is_scripted);
         let result = act();
         self.session.borrow_mut().set_scripted(false);
         result

@@ -63,11 +63,13 @@ impl App {
         if !is_homework && !is_puzzle {
             return None;
         }
-        let visit = Visit {
+        let visit = self.read(|session, scene, _| Visit {
             progress,
             hand_in: classroom.hand_in,
-            ..self.read(|session, scene, _| Visit::of(session, scene))
-        };
+            // The element's other puzzles have their own places in the storage.
+            clusters: Some(session.save_clusters().only_on_screen()),
+            ..Visit::of(session, scene)
+        });
         Some(visit.write())
     }
 }

@@ -54,30 +54,47 @@ impl App {
         }
     }
 
-    /// Serializes what the page shows, for [`App::restore_visit`] to read. Empty for a trace, which is not saved.
+    /// Serializes what the page shows, for an entry of the browser's history. Empty for a trace, which is not saved.
     pub(crate) fn visit(&self) -> String {
         if self.has_trace() {
             return String::new();
         }
         let scene = self.player().scene();
-        self.visit_of(&scene)
+        let mut visit = self.visit_of(&scene);
+        visit.clusters = None;
+        visit.write()
     }
 
-    fn visit_of(&self, scene: &Scene) -> String {
+    /// Like [`App::visit`], but with all of the user's clusters.
+    pub(crate) fn whole_visit(&self) -> String {
+        if self.has_trace() {
+            return String::new();
+        }
+        let scene = self.player().scene();
+        self.whole_visit_of(&scene).write()
+    }
+
+    fn whole_visit_of(&self, scene: &Scene) -> Visit {
+        let mut visit = self.visit_of(scene);
+        let save = || self.session.borrow().save_clusters();
+        visit.clusters.get_or_insert_with(save);
+        visit
+    }
+
+    fn visit_of(&self, scene: &Scene) -> Visit {
         // While a visit is still loading, it must not be replaced by the temporary cluster on screen.
-        if let Some(visit) = &self.loading_visit {
-            return visit.to_string();
+        if let Some(visit) = self.loading_visit.as_deref().and_then(Visit::read) {
+            return visit;
         }
         let classroom = self.panels.classroom.as_deref().cloned().unwrap_or_default();
-        let visit = Visit {
+        Visit {
             shows_first_steps: self.panels.tab == Tab::Start,
             is_lecture: self.appearance.is_lecture,
             is_pointing: classroom.is_pointing,
             progress: classroom.progress,
             hand_in: classroom.hand_in,
             ..Visit::of(&self.session.borrow(), scene)
-        };
-        visit.write()
+        }
     }
 
     /// Lets JavaScript add an entry to the browser's history before the cluster is replaced; see `history.js`.
@@ -87,18 +104,17 @@ impl App {
         }
     }
 
-    pub(crate) fn store_visit(&self) {
+    /// Returns whether the storage has taken all of it.
+    pub(crate) fn store_visit(&self) -> bool {
         // This runs every second during playback, where asking for a complete scene would render every panel again.
         // Only the reader's place in an example can be out of date without one.
         let mut scene = self.player().scene_while_playing();
         if scene.example.is_some() {
             scene = self.player().scene();
         }
-        // If the write fails, an older visit must not be restored instead.
-        let is_stored = VISIT.write(&self.visit_of(&scene)).is_some();
-        if !is_stored {
-            VISIT.remove();
-        }
+        // If every write fails, an older visit must not be restored instead.
+        VISIT.remove();
+        self.whole_visit_of(&scene).store(|text| VISIT.write(text).is_some())
     }
 
     /// Parses a visit and keeps its text, which [`App::visit`] returns until the visit's content has loaded.
@@ -117,7 +133,13 @@ impl App {
         text: Option<Rc<str>>,
     ) -> Option<Navigation> {
         let text = text.or_else(|| VISIT.read().map(Rc::from))?;
-        let visit = self.begin_restoring(text)?;
+        let visit = self.begin_restoring(Rc::clone(&text))?;
+        // An older entry of the browser's history relies on the clusters that the page has stored last.
+        let last_stored = || Visit::read(&VISIT.read().filter(|_| self.appearance.is_full_page)?)?.clusters;
+        if let Some(clusters) = visit.clusters.clone().or_else(last_stored) {
+            self.session.get_mut().load_clusters(&clusters);
+        }
+
         let session = self.session.get_mut();
         let milli = visit.slowdown_milli;
         session.update(Action::set_speed(milli, visit.is_paced));
@@ -133,7 +155,21 @@ impl App {
         if let Some(progress) = visit.progress.clone() {
             self.start_lesson(ctx, classroom, progress);
         }
-        self.return_to(ctx, classroom, visit)
+        let retry = Msg::User(LessonIntent::ReloadPrepared(text).into());
+        self.prepare_and_return_to(ctx, classroom, visit, retry)
+    }
+
+    /// Goes on with [`App::restore_visit`], once a long history has been replayed.
+    pub(super) fn on_reload_prepared(
+        &mut self,
+        ctx: &Context<App>,
+        classroom: &mut Classroom,
+        text: Rc<str>,
+    ) -> Option<Navigation> {
+        let visit = self.begin_restoring(text)?;
+        let navigation = self.return_to(ctx, classroom, visit);
+        ctx.props().script.notify("opened", &"recording");
+        navigation
     }
 
     /// Handles the browser's Back and Forward buttons.
@@ -148,6 +184,17 @@ impl App {
         self.abandon_opening(&ctx.props().script);
         classroom.experiment = None;
         let retry = Msg::User(LessonIntent::Returned(text).into());
+        self.prepare_and_return_to(ctx, classroom, visit, retry)
+    }
+
+    /// If the visit's cluster needs a long replay, that becomes the app's job, which then sends `retry`.
+    fn prepare_and_return_to(
+        &mut self,
+        ctx: &Context<App>,
+        classroom: &mut Classroom,
+        visit: Visit,
+        retry: Msg,
+    ) -> Option<Navigation> {
         if let Some(LinkTarget::Recording(code)) = &visit.target
             && !self.prepare_to_open(ctx, code, Session::prepare_return_to, retry)
         {

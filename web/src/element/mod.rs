@@ -238,6 +238,7 @@ impl Playground {
             "step" => AttributeChange::Problem(problems::no_steps(detail)),
             "no-leader" => AttributeChange::Problem(problems::no_leader()),
             "not-loaded" => AttributeChange::Problem(problems::tool_not_loaded()),
+            "not-stored" => AttributeChange::Problem(problems::work_not_stored()),
             "png" => AttributeChange::Problem(problems::no_png(detail)),
             _ => AttributeChange::Applied,
         }));

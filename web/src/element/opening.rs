@@ -17,27 +17,21 @@ impl Playground {
     /// Fails if the code is invalid, leaving the playground unchanged.
     #[wasm_bindgen(js_name = setState)]
     pub fn open(&self, code: &str) -> Result<bool, JsError> {
-        let may_take_time = false;
-        self.try_open_code(code, may_take_time)
+        let (may_take_time, is_scripted) = (false, true);
+        self.try_open_code(code, may_take_time, is_scripted)
     }
 
     /// Opens a code, and returns whether it is valid. If `may_take_time` is set, a long history is replayed as a job.
+    /// `is_scripted` says whether the code is the author's, and not that of a reader's link.
     #[wasm_bindgen(js_name = openCode)]
-    pub fn open_code(&self, code: &str, may_take_time: bool) -> bool {
-        self.try_open_code(code, may_take_time).is_ok()
+    pub fn open_code(&self, code: &str, may_take_time: bool, is_scripted: bool) -> bool {
+        self.try_open_code(code, may_take_time, is_scripted).is_ok()
     }
 
     /// Opens a code and shows any problem with it.
-    fn try_open_code(&self, code: &str, may_take_time: bool) -> Result<bool, JsError> {
+    fn try_open_code(&self, code: &str, may_take_time: bool, is_scripted: bool) -> Result<bool, JsError> {
         let scope = if may_take_time { self.app.get() } else { None };
-        // Only the full page opens the reader's links, and those may always take time.
-        let open = |app: &App| {
-            if may_take_time && app.is_full_page() {
-                app.open(code, scope.as_ref())
-            } else {
-                app.as_script(|| app.open(code, scope.as_ref()))
-            }
-        };
+        let open = |app: &App| app.acting(is_scripted, || app.open(code, scope.as_ref()));
         let Some(opened) = self.with_app(open) else {
             return Ok(false);
         };
@@ -134,10 +128,17 @@ impl Playground {
 
     // Visits: what the page shows, as text for a reload or the browser's history.
 
-    /// Serializes what the page shows, for an entry in the browser's history or a removed element.
+    /// Serializes what the page shows, for an entry in the browser's history.
     pub fn visit(&self) -> String {
         queue::run_now();
         self.with_app(App::visit).unwrap_or_default()
+    }
+
+    /// Like `visit`, but with all of the reader's clusters and branches.
+    #[wasm_bindgen(js_name = wholeVisit)]
+    pub fn whole_visit(&self) -> String {
+        queue::run_now();
+        self.with_app(App::whole_visit).unwrap_or_default()
     }
 
     /// Serializes the open puzzle or homework, if there is one, for `restoreVisit`.
@@ -153,11 +154,11 @@ impl Playground {
         self.send(Msg::User(LessonIntent::Returned(visit.into()).into()));
     }
 
-    /// Stores what the page shows, for a reload.
+    /// Stores what the page shows, for a reload. Returns whether the storage has taken all of it.
     #[wasm_bindgen(js_name = storeVisit)]
-    pub fn store_visit(&self) {
+    pub fn store_visit(&self) -> bool {
         queue::run_now();
-        self.with_app(App::store_visit);
+        self.with_app(App::store_visit) != Some(false)
     }
 
     /// Restores what the page showed before it was loaded again: this visit, or else the one that `storeVisit` stored.

@@ -55,6 +55,8 @@ pub(crate) enum LessonIntent {
     // Restoring a visit.
     /// The page has been reloaded. Restores this visit, or the last stored one if `None`.
     PageReloaded(Option<Rc<str>>),
+    /// The long history in a reloaded visit has been replayed.
+    ReloadPrepared(Rc<str>),
     /// The browser has gone back or forward to this visit.
     Returned(Rc<str>),
     /// Restores the changes that the user had made to an example, once that example has been reopened.

@@ -1,7 +1,7 @@
 //! What the page is showing, saved across reloads and in the browser's history.
 //!
 //! Such a saved state is a [`Visit`]. It has the content, in the form that a link would have, plus what a link leaves
-//! out: the playback speed, the display modes, and the user's progress in a lesson.
+//! out: the playback speed, the display modes, the user's progress in a lesson, and their other branches and clusters.
 //!
 //! A visit is stored as one record: a list of text fields that are identified by their position. `write` and `read`
 //! must therefore list the fields and the flags in the same order, and new ones go at the end.
@@ -12,7 +12,7 @@ use std::rc::Rc;
 use playground_model::{Scene, Selection};
 
 use super::{HandIn, LessonProgress, LinkTarget, records};
-use crate::session::{SavedHome, Session};
+use crate::session::{SavedClusters, SavedHome, Session};
 
 /// The first field, which names the format's version. A visit saved in another version is ignored. That is acceptable
 /// because a visit only lasts as long as its tab.
@@ -52,6 +52,8 @@ pub struct Visit {
     pub progress: Option<LessonProgress>,
     /// The name, the ID and the answer that a student has typed for a puzzle or homework.
     pub hand_in: HandIn,
+    /// All of the user's clusters, with their branches. The entries of the browser's history do without them.
+    pub clusters: Option<SavedClusters>,
 }
 
 impl Visit {
@@ -63,7 +65,9 @@ impl Visit {
         Visit {
             target,
             experiment,
-            is_own_attempt: attempt.is_some_and(|attempt| !attempt.is_from_link) && session.proof().is_some(),
+            is_own_attempt: attempt.is_some_and(|attempt| !attempt.is_from_link)
+                && session.is_in_examples_cluster()
+                && session.has_own_moves(),
             asks_questions: practice.is_some_and(|practice| practice.asks_questions),
             is_paced: scene.is_paced,
             shows_failures: scene.selection == Selection::Failures,
@@ -99,9 +103,38 @@ impl Visit {
             &self.progress.as_ref().map(LessonProgress::write).unwrap_or_default(),
         ];
         let [task, name, answer, id] = self.hand_in.fields();
-        let newer_fields: [&str; 7] = [task, name, answer, &home.code, &self.instruction, &home.first_steps, id];
+        let clusters = self
+            .clusters
+            .as_ref()
+            .and_then(|clusters| serde_json::to_string(clusters).ok());
+        let newer_fields: [&str; 8] = [
+            task,
+            name,
+            answer,
+            &home.code,
+            &self.instruction,
+            &home.first_steps,
+            id,
+            &clusters.unwrap_or_default(),
+        ];
         records::write(&mut text, &[&fields[..], &newer_fields[..]].concat());
         text
+    }
+
+    /// Hands the serialized visit to `store`, with fewer clusters and branches each time that it refuses. Returns
+    /// whether it has taken the whole visit.
+    pub fn store(mut self, mut store: impl FnMut(&str) -> bool) -> bool {
+        // Each attempt drops twice as much as the one before, so that there are only a few.
+        for count in std::iter::successors(Some(1_usize), |count| count.checked_mul(2)) {
+            if store(&self.write()) {
+                return count == 1;
+            }
+            let Some(clusters) = &mut self.clusters else { break };
+            if (0..count).take_while(|_| clusters.drop_furthest()).count() == 0 {
+                self.clusters = None;
+            }
+        }
+        false
     }
 
     /// Parses the output of [`Visit::write`]. Returns `None` if the text is malformed or in another format version.
@@ -123,7 +156,7 @@ impl Visit {
         ] = *flags;
 
         // Earlier releases did not store these, so a missing field is empty and a missing flag is false.
-        let [task, name, answer, home, instruction, home_first_steps, id] =
+        let [task, name, answer, home, instruction, home_first_steps, id, clusters] =
             array::from_fn(|nth| newer_fields.get(nth).map_or("", String::as_str));
         let [is_paced, shows_failures, home_shows_failures] = array::from_fn(|nth| newer_flags.get(nth) == Some(&true));
 
@@ -148,6 +181,7 @@ impl Visit {
             }),
             progress: LessonProgress::read(progress),
             hand_in: HandIn::of([task, name, answer, id]),
+            clusters: serde_json::from_str(clusters).ok(),
         })
     }
 }
@@ -163,7 +197,8 @@ fn target_and_experiment(session: &Session, scene: &Scene) -> (Option<LinkTarget
         Some(open) if !open.is_attempt() => {
             // `reached` counts the captions shown so far. The time before the first one belongs to step 1.
             let target = LinkTarget::at_stop(&open.example.id, open.reached.max(1));
-            let has_moved_on = !(open.is_at_stop || open.is_running && scene.playing);
+            let has_branches = !session.timeline().branches().is_empty();
+            let has_moved_on = has_branches || !(open.is_at_stop || open.is_running && scene.playing);
             (Some(target), has_moved_on.then(|| session.code().into()))
         }
         // The link to a plain cluster or to an attempt at a puzzle already contains the history.

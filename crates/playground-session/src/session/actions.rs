@@ -218,7 +218,7 @@ impl Session {
             Action::Reply(input) => self.handle_exercise_input(input),
 
             // New clusters
-            Action::Reset { seed } => self.restart(self.example.next_config(self.timeline()), seed),
+            Action::Reset { seed } => self.restart(seed, |_| {}),
             Action::SetServers { servers } => {
                 self.restart_with(|config| (config.servers, config.zones) = (servers, Zones::default()));
             }

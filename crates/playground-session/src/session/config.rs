@@ -129,7 +129,7 @@ mod tests {
     use playground_text::Lang;
     use playground_view::library;
     use raft_core::{ElectionStyle, Rule};
-    use raft_sim::Command;
+    use raft_sim::{Command, Config};
 
     use crate::session::{Action, Session};
 
@@ -148,8 +148,12 @@ mod tests {
 
     #[test]
     fn reset_restores_the_settings_from_before_an_example() {
-        let mut session = Session::new(1);
-        session.update(Action::SetServers { servers: 7 });
+        // Nobody has used this cluster, so closing an example does not return to it.
+        let config = Config {
+            servers: 7,
+            ..Config::default()
+        };
+        let mut session = Session::with_config(config, 1);
         open(&mut session, "roles");
         open(&mut session, "two-stages");
         let hash = session.trace_hash();
@@ -176,11 +180,12 @@ mod tests {
         assert_eq!(server_count(&session), 5);
         assert!(is_two_stage(&session));
 
+        let mut session = Session::new(1);
         open(&mut session, "two-stages");
         session.update(Action::SetServers { servers: 3 });
         session.update(Action::CloseExample);
         session.update(Action::Reset { seed: 3 });
         assert_eq!(server_count(&session), 3);
-        assert!(is_two_stage(&session));
+        assert!(!is_two_stage(&session));
     }
 }

@@ -32,8 +32,12 @@ impl Session {
             let mut session = Session::with_bench(Workbench::replay(recording));
             session.restore_instruction(&saved.first_steps, Default::default());
             session.bench.inherit();
-            self.bench.clusters.push(session.bench.into_cluster().at(moment));
-            self.make_previous_cluster_home(Some(saved));
+            self.bench
+                .clusters
+                .push(session.bench.into_cluster().at(moment, moment));
+            if let Some(index) = self.bench.clusters.previous() {
+                self.bench.clusters.set_home(index, saved);
+            }
         }
         self.bench.scenes.invalidate_all();
     }
@@ -58,24 +62,6 @@ impl Session {
         self.bench.clusters.forget_home();
         self.update(Action::Pause);
         true
-    }
-
-    /// Describes the cluster on screen if it is to become the home, which it does unless it is an example's or unused.
-    /// A user who goes from example to example keeps the home from before the first one.
-    pub(super) fn next_home(&self) -> Option<SavedHome> {
-        let is_away = self.bench.clusters.home().is_some() || self.example.open().is_some();
-        (!is_away && self.bench.is_used()).then(|| SavedHome {
-            code: self.code(),
-            shows_failures: self.bench.selected.current() == Selection::Failures,
-            first_steps: self.bench.first_steps.write(),
-        })
-    }
-
-    /// Call this with the result of [`Session::next_home`], once that cluster has been replaced.
-    pub(super) fn make_previous_cluster_home(&mut self, home: Option<SavedHome>) {
-        if let Some((index, home)) = self.bench.clusters.previous().zip(home) {
-            self.bench.clusters.set_home(index, home);
-        }
     }
 
     /// Closes the example or the outage, and shows the user's own cluster again. If there is none, the example's
@@ -232,6 +218,37 @@ mod tests {
             session.update(Action::CloseExample);
             assert_eq!((session.code(), session.scene().branches), (code, 1), "{actions:?}");
         }
+    }
+
+    #[test]
+    fn closing_leads_home_after_undo_has_been_there() {
+        let opens: [fn(&mut Session); 2] = [
+            |session| session.update(Action::ReturnToExample),
+            |session| open_example(session, "split-vote"),
+        ];
+        for open in opens {
+            let mut session = session_with_branches();
+            open_example(&mut session, "roles");
+            session.update(Action::Undo);
+            session.update(Action::WriteNext);
+            let code = session.code();
+            open(&mut session);
+            session.update(Action::CloseExample);
+            assert_eq!(session.code(), code);
+        }
+    }
+
+    #[test]
+    fn a_cluster_that_the_reader_has_only_chosen_is_kept_for_an_example_or_a_link() {
+        let mut session = Session::new(1);
+        session.update(Action::SetServers { servers: 7 });
+        let code = session.code();
+        open_example(&mut session, "roles");
+        session.update(Action::CloseExample);
+        assert_eq!(session.code(), code);
+        session.open_code(&Session::new(2).code()).unwrap();
+        session.update(Action::Undo);
+        assert_eq!(session.code(), code);
     }
 
     #[test]

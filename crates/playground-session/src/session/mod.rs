@@ -25,7 +25,8 @@
 //!
 //! The session's own methods only connect these parts. `actions` routes actions, `playing` routes frames, `stops`
 //! lists where they pause, `scenes` collects the scene, `switching` replaces the cluster, `undoing` and `home` bring
-//! one back, `link_end` limits its history, `guiding` tells the first steps, and `phrases` serves the embedding page.
+//! one back, `saving` stores them, `link_end` limits a history, `guiding` tells the first steps, and `phrases` serves
+//! the embedding page.
 
 mod actions;
 mod announcer;
@@ -54,7 +55,9 @@ mod questions;
 mod random_faults;
 mod reading;
 mod requests;
+mod saved_cluster;
 mod saved_instruction;
+mod saving;
 mod scene_cache;
 mod scenes;
 mod screening;
@@ -69,6 +72,8 @@ mod time_view;
 mod undo;
 mod undoing;
 mod workbench;
+
+use std::cell::RefCell;
 
 use raft_sim::World;
 
@@ -89,6 +94,7 @@ pub use player::Player;
 pub use playhead::HistoryId;
 pub use preparing::Destination;
 pub use raft_scenario::Phrase;
+pub use saved_cluster::SavedClusters;
 pub use sharing::link_problem;
 pub use speed::{
     PACED_MILLI, SLOWDOWN_MILLI_DEFAULT, SLOWDOWN_MILLI_MAX, SLOWDOWN_MILLI_MIN, SPEED_STEPS, TRACE_SPEED_STEPS,
@@ -108,6 +114,7 @@ use example::ExampleState;
 use place::Place;
 use preparing::PreparedCode;
 use questions::Questions;
+use saved_cluster::SavedBranch;
 use workbench::Workbench;
 
 #[derive(Debug)]
@@ -117,6 +124,8 @@ pub struct Session {
     /// The next example's history, if it has been simulated already.
     prepared_history: Option<Box<Timeline>>,
     prepared_code: Option<Box<PreparedCode>>,
+    /// The abandoned branches as they were last saved, beside this history.
+    saved_branches: RefCell<Option<(HistoryId, Vec<SavedBranch>)>>,
     questions: Questions,
     place: Place,
     /// Whether playback pauses at the end of each line; see `reading`.
@@ -181,6 +190,7 @@ impl Session {
             example: ExampleState::None,
             prepared_history: None,
             prepared_code: None,
+            saved_branches: RefCell::default(),
             questions: Questions::Off,
             waits_after_lines: false,
             has_reduced_motion: false,
@@ -289,19 +299,14 @@ impl Session {
         self.bench.is_scripted = is_scripted;
     }
 
+    pub fn is_scripted(&self) -> bool {
+        self.bench.is_scripted
+    }
+
     /// Counts a script's changes to the cluster on screen as the user's work, because the user has asked for them.
     pub fn claim_changes(&mut self) {
         if self.bench.undo_stack.has_changes() {
             self.bench.note_work();
         }
-    }
-
-    /// Treats the moves that came with a link as the user's own, from before a reload.
-    pub fn adopt_attempt(&mut self) {
-        if let Some(attempt) = self.example.attempt_mut() {
-            attempt.adopt_linked_moves();
-            self.bench.inherit();
-        }
-        self.bench.scenes.invalidate_all();
     }
 }

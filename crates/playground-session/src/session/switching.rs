@@ -8,8 +8,8 @@
 //! - An *outage*, which is the simulation behind one row of the table of failures that the cluster can survive.
 //!
 //! Examples and outages are temporary. Opening one makes the user's own cluster the *home*, to which closing it
-//! returns, whatever they start in the example. After a code, or a new cluster outside an example, there is no home, and
-//! only undo leads back.
+//! returns, whatever they start in the example. After a code, or a new cluster outside an example, there is no home,
+//! and only undo leads back.
 
 use std::rc::Rc;
 
@@ -120,6 +120,11 @@ impl Session {
 
     /// Starts a new cluster with the same seed and one change to the configuration.
     pub(super) fn restart_with(&mut self, change: impl FnOnce(&mut Config)) {
+        self.restart(self.seed(), change);
+    }
+
+    /// Starts a new cluster. An invalid configuration is ignored.
+    pub(super) fn restart(&mut self, seed: u64, change: impl FnOnce(&mut Config)) {
         let mut config = self.example.next_config(self.timeline());
         // The user gets as many servers as the menu shows. A script's attributes have a number of their own.
         let members = member_changes(self.world()).members;
@@ -127,29 +132,31 @@ impl Session {
             config.servers = members;
         }
         change(&mut config);
-        self.restart(config, self.seed());
-    }
-
-    /// Starts a new cluster, which becomes the user's own. An invalid configuration is ignored.
-    pub(super) fn restart(&mut self, config: Config, seed: u64) {
-        if config.check().is_err() {
-            return;
+        if config.check().is_ok() {
+            self.show_cluster(Workbench::new(config, seed), Origin::New);
         }
-        self.show_cluster(Workbench::new(config, seed), Origin::New);
     }
 
     /// Replaces the cluster on screen, and forgets what belonged to it.
     pub(super) fn show_cluster(&mut self, new: Workbench, origin: Origin) {
         let is_temporary = matches!(origin, Origin::Example | Origin::Outage);
-        let home = if is_temporary { self.next_home() } else { None };
-        self.bench.replace(new, origin);
-        self.make_previous_cluster_home(home);
+        if is_temporary && !self.is_in_examples_cluster() {
+            self.bench.set_aside_for(new, origin);
+        } else {
+            self.bench.replace(new, origin);
+        }
         if !is_temporary && self.example.open().is_none() {
             self.bench.clusters.forget_home();
         }
         self.example.forget_closed();
         self.questions.close();
         self.prepared_history = None;
+    }
+
+    /// Whether the cluster on screen is the open example's, whatever the user has done in it.
+    pub(crate) fn is_in_examples_cluster(&self) -> bool {
+        let open = self.example.open();
+        open.is_some_and(|open| open.recording().is_same_cluster(self.timeline().recording()))
     }
 
     /// Opens an example at the caption with the index `stop`. An example with an invalid code is ignored.

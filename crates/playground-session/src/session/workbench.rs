@@ -282,6 +282,7 @@ impl Workbench {
         let branches_before = self.timeline().branches().len();
         record(&mut self.undo_stack, command, &mut self.playhead);
         self.note_work();
+        self.clusters.keep_on_screen();
         if self.timeline().branches().len() > branches_before {
             self.drop_surplus_branches();
         }
@@ -334,7 +335,10 @@ impl Workbench {
         let mut branches = self.timeline().branches().iter();
         match branches.rposition(|branch| branch.recording == *recording) {
             Some(index) => self.switch_to_branch(index),
-            None => self.replace(Workbench::replay(recording.clone()), Origin::Example),
+            None if recording.is_same_cluster(self.timeline().recording()) => {
+                self.replace(Workbench::replay(recording.clone()), Origin::Example);
+            }
+            None => self.set_aside_for(Workbench::replay(recording.clone()), Origin::Example),
         }
     }
 

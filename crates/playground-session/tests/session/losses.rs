@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use playground_session::lesson::{LinkTarget, Visit};
 use playground_session::model::network::Preset;
 use playground_session::session::{Action, Recording, Session};
 use playground_session::view::library;
@@ -22,11 +23,12 @@ enum Move {
     OpenExample(&'static str),
     /// Opens the link to a new cluster with this seed.
     OpenLink(u64),
+    Reload,
 }
 
 fn choose(random: &mut Random) -> Move {
     let server = random.between(1, 3);
-    let action = match random.between(0, 29) {
+    let action = match random.between(0, 32) {
         0..=4 => Action::Toggle { server },
         5..=7 => Action::WriteNext,
         8 => Action::Partition(Preset::Bridge),
@@ -42,9 +44,56 @@ fn choose(random: &mut Random) -> Move {
         26 => Action::CloseExample,
         27 => Action::GoToStop(server as usize - 1),
         28 => [Action::OpenOutage(None), Action::ResumeFirstSteps][server as usize % 2].clone(),
-        _ => return Move::OpenLink(server),
+        29 => return Move::OpenLink(server),
+        _ => return Move::Reload,
     };
     Move::Act(action)
+}
+
+fn visit_of(session: &mut Session) -> Visit {
+    let scene = session.scene();
+    Visit {
+        clusters: Some(session.save_clusters()),
+        ..Visit::of(session, &scene)
+    }
+}
+
+/// A new page that has restored a visit, in the order of the page's `visits.rs`.
+fn reloaded(text: &str) -> Session {
+    let visit = Visit::read(text).unwrap();
+    let mut session = Session::opening_result();
+    session.load_clusters(&visit.clusters.unwrap_or_default());
+    let target = visit.target.unwrap();
+    if let LinkTarget::Recording(code) = &target {
+        if !session.return_to(code) {
+            session.open_code(code).unwrap();
+        }
+        session.restore_instruction(&visit.instruction, visit.first_steps);
+    }
+    if let Some(home) = visit.home {
+        session.restore_home(home);
+    }
+    let mut open = |id: &str, stop: usize| {
+        let example = library(Lang::En).find(id).unwrap();
+        session.update(Action::OpenExample { example, stop });
+    };
+    match target {
+        LinkTarget::Recording(_) => {}
+        LinkTarget::Example { id, stop_number, .. } => open(&id, stop_number - 1),
+        LinkTarget::Puzzle { id, proof } => {
+            open(&id, 0);
+            proof
+                .into_iter()
+                .for_each(|proof| session.update(Action::OpenProof(proof)));
+        }
+    }
+    if let Some(code) = visit.experiment {
+        session.leave_example_for(&code);
+    }
+    if visit.is_own_attempt {
+        session.adopt_attempt();
+    }
+    session
 }
 
 /// A session, and the history after each of the user's interventions in it.
@@ -88,6 +137,7 @@ impl User {
             Move::OpenLink(seed) => {
                 session.open_code(&Session::new(*seed).code()).unwrap();
             }
+            Move::Reload => *session = reloaded(&visit_of(session).write()),
         }
     }
 
@@ -127,6 +177,7 @@ impl User {
 fn nothing_is_lost() {
     check_histories_stay_reachable(0..1);
     check_redo_reverts_undo(0..3);
+    check_reloads_change_nothing(0..3);
 }
 
 #[test]
@@ -134,6 +185,7 @@ fn nothing_is_lost() {
 fn nothing_is_lost_with_many_seeds() {
     check_histories_stay_reachable(1..40);
     check_redo_reverts_undo(3..200);
+    check_reloads_change_nothing(3..100);
 }
 
 fn check_histories_stay_reachable(seeds: Range<u64>) {
@@ -144,6 +196,41 @@ fn check_histories_stay_reachable(seeds: Range<u64>) {
         for count in 1..=MOVES {
             let lost = User::after(&moves[..count]).lost().map(|lost| lost.commands);
             assert_eq!(lost, None, "seed {seed}, after {:?}", &moves[..count]);
+        }
+    }
+}
+
+/// After any step, a reload brings back the user's cluster with its cursor, its end and its branches.
+fn check_reloads_change_nothing(seeds: Range<u64>) {
+    let shown = |session: &mut Session| {
+        let timeline = session.timeline();
+        let branches = timeline.branches().iter();
+        let branches: Vec<_> = branches
+            .map(|branch| (branch.number, branch.end, branch.leader))
+            .collect();
+        let history = (session.code(), timeline.end(), timeline.branch_number(), branches);
+        (
+            history,
+            session.scene().example.as_ref().map(|open| open.example.id.clone()),
+        )
+    };
+    for seed in seeds {
+        let mut random = Random::new(seed);
+        let mut user = User::after(&[]);
+        let moves: Vec<Move> = (0..MOVES).map(|_| choose(&mut random)).collect();
+        for (nth, next) in moves.iter().enumerate() {
+            user.make(next);
+            let visit = visit_of(&mut user.session);
+            let is_own = matches!(visit.target, Some(LinkTarget::Recording(_))) || visit.is_own_attempt;
+            if is_own || !user.session.timeline().branches().is_empty() && visit.experiment.is_some() {
+                let mut reloaded = reloaded(&visit.write());
+                assert_eq!(
+                    shown(&mut reloaded),
+                    shown(&mut user.session),
+                    "seed {seed}, after {:?}",
+                    &moves[..=nth]
+                );
+            }
         }
     }
 }
@@ -205,5 +292,59 @@ fn only_the_latest_clusters_of_a_script_are_kept() {
     seeds.sort_unstable();
     seeds.dedup();
     assert!(seeds.len() < 15, "{seeds:?}");
+    assert_eq!(user.lost(), None);
+}
+
+#[test]
+fn reloads_add_nothing_to_what_is_saved() {
+    let crash = Move::Act(Action::Toggle { server: 2 });
+    for last in [
+        Move::OpenLink(3),
+        Move::OpenExample("roles"),
+        Move::OpenExample("next-in-line"),
+    ] {
+        let mut user = User::after(&[crash.clone(), last, crash.clone(), Move::Reload]);
+        let saved = user.session.save_clusters();
+        (0..3).for_each(|_| user.make(&Move::Reload));
+        assert_eq!(user.session.save_clusters(), saved);
+    }
+}
+
+#[test]
+fn a_full_storage_keeps_what_is_nearest_to_the_screen() {
+    let crash = Move::Act(Action::Toggle { server: 2 });
+    let round = [
+        Move::Act(Action::Reset { seed: 5 }),
+        Move::Watch(12),
+        crash.clone(),
+        Move::Rewind(300),
+        crash,
+    ];
+    let moves: Vec<Move> = round.iter().cycle().take(8 * round.len()).cloned().collect();
+    let mut session = User::after(&moves).session;
+    let visit = visit_of(&mut session);
+    let whole = visit.write().len();
+    let plain = Visit {
+        clusters: None,
+        ..visit.clone()
+    };
+
+    for (room, branches) in [(whole, 1), (whole / 2, 1), (plain.write().len(), 0)] {
+        let mut stored = String::new();
+        let is_whole = visit.clone().store(|text| {
+            text.clone_into(&mut stored);
+            text.len() <= room
+        });
+        assert_eq!(is_whole, room == whole);
+        let mut restored = reloaded(&stored);
+        assert_eq!((restored.code(), restored.scene().branches), (session.code(), branches));
+    }
+}
+
+#[test]
+fn the_link_to_a_reloaded_cluster_does_not_displace_its_branches() {
+    let crash = Move::Act(Action::Toggle { server: 2 });
+    let mut user = User::after(&[crash.clone(), Move::Watch(8), Move::Rewind(100), crash, Move::Reload]);
+    user.session.open_code(&user.session.code()).unwrap();
     assert_eq!(user.lost(), None);
 }

@@ -35,6 +35,20 @@ pub struct Branch {
     replayed: Option<Box<Timeline>>,
 }
 
+impl Branch {
+    /// A branch that has yet to be replayed, for [`Timeline::with_branches`].
+    #[must_use]
+    pub fn new(number: u64, recording: Recording, end: Moment, leader: Option<(NodeId, Term)>) -> Branch {
+        Branch {
+            number,
+            recording,
+            end,
+            leader,
+            replayed: None,
+        }
+    }
+}
+
 /// What happens to the current branch when the timeline switches to another.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum CurrentBranch {
@@ -43,6 +57,17 @@ enum CurrentBranch {
 }
 
 impl Timeline {
+    /// Like [`Timeline::replay`], for the branch with this number. The other `branches` must be of the same cluster.
+    #[must_use]
+    pub fn with_branches(recording: Recording, number: u64, branches: Vec<Branch>) -> Timeline {
+        Timeline {
+            branch_number: number,
+            branches_begun: branches.iter().map(|branch| branch.number).fold(number, u64::max),
+            branches,
+            ..Timeline::replay(recording)
+        }
+    }
+
     /// The abandoned branches, in the order in which they were left.
     #[must_use]
     pub fn branches(&self) -> &[Branch] {

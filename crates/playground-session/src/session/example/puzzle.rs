@@ -114,8 +114,7 @@ impl PuzzleAttempt {
 
     /// Whether a history is an attempt at this puzzle, rather than another cluster's.
     pub(crate) fn is_about(&self, recording: &Recording) -> bool {
-        let start = self.goals.judge.start();
-        (&start.config, start.seed) == (&recording.config, recording.seed)
+        self.goals.judge.start().is_same_cluster(recording)
     }
 
     pub(crate) fn limits<'a>(&'a self, timeline: &'a Timeline) -> Limits<'a> {

@@ -31,8 +31,10 @@ pub(crate) struct UndoStack {
     random_turns: BTreeSet<Moment>,
     /// Whether the cluster came with commands that the user may have made, as after a reload.
     pub(crate) is_inherited: bool,
-    /// Whether any command is the user's, and not merely that of the embedding page's script.
+    /// Whether the user has changed the cluster or opened its link, and not merely the embedding page's script.
     pub(crate) is_work: bool,
+    /// Whether the cluster had changes before a reload. They can no longer be undone.
+    pub(crate) had_changes: bool,
     /// Whether the user has started a puzzle again, so that the previous cluster is their previous attempt.
     pub(crate) follows_attempt: bool,
 }
@@ -120,7 +122,7 @@ impl UndoStack {
 
     /// Whether any command has been added to the cluster since it was opened.
     pub(crate) fn has_changes(&self) -> bool {
-        !self.changes.is_empty() || !self.random_turns.is_empty()
+        self.had_changes || !self.changes.is_empty() || !self.random_turns.is_empty()
     }
 
     pub(crate) fn undo_name(&self, current: &Recording) -> Option<Text> {

@@ -9,7 +9,8 @@ use playground_model::Selection;
 use raft_sim::{Recording, Timeline};
 
 use super::Workbench;
-use crate::session::clusters::Cluster;
+use crate::session::clusters::{Cluster, SavedHome};
+use crate::session::sharing::code_of;
 use crate::session::time_view::TimeView;
 
 /// Where a cluster comes from.
@@ -36,17 +37,20 @@ impl Workbench {
         let is_kept = self.is_worth_keeping(new.timeline().recording(), origin);
         let mut old = mem::replace(self, new);
         self.clusters = mem::take(&mut old.clusters);
+        let was_stand_in = mem::take(&mut self.clusters.shows_stand_in);
         self.time_view = TimeView::new(old.time_view.panel());
         self.playhead.playback.copy_speed(&old.playhead.playback);
         self.is_scripted = old.is_scripted;
+        if let Some(server) = old.selected.marked()
+            && !matches!(origin, Origin::Example | Origin::Link)
+        {
+            self.selected.mark(server, self.playhead.world());
+        }
 
         match origin {
             Origin::New => {
                 self.playhead.playback = old.playhead.playback.clone();
                 self.playhead.cut();
-                if let Some(server) = old.selected.marked() {
-                    self.selected.mark(server, self.playhead.world());
-                }
                 if old.selected.current() == Selection::Failures {
                     self.select(Selection::Failures);
                 }
@@ -54,7 +58,11 @@ impl Workbench {
             }
             Origin::Outage => self.first_steps.departure.clone_from(&old.first_steps.departure),
             // The commands may be the user's own, from before a reload.
-            Origin::Link if !self.timeline().recording().commands.is_empty() => self.inherit(),
+            Origin::Link if !self.timeline().recording().commands.is_empty() => {
+                self.inherit();
+                // The same history takes the place of the old one.
+                self.undo_stack.is_work |= old.undo_stack.is_work && !is_kept;
+            }
             Origin::Attempt { is_retry } => {
                 self.undo_stack.follows_attempt = is_retry && (is_kept || old.undo_stack.follows_attempt);
                 // Neither a branch nor redo may lead to the solution.
@@ -64,29 +72,50 @@ impl Workbench {
         }
         if is_kept {
             self.clusters.push(old.into_cluster());
+        } else if !was_stand_in {
+            self.clusters.forget_later();
+        }
+    }
+
+    /// Like [`Workbench::replace`], for a cluster that is only temporary. The user's own cluster becomes the home,
+    /// unless there is one already.
+    pub(crate) fn set_aside_for(&mut self, new: Workbench, origin: Origin) {
+        let home = (self.clusters.home().is_none() && self.is_used()).then(|| SavedHome {
+            code: code_of(self.timeline()),
+            shows_failures: self.selected.current() == Selection::Failures,
+            first_steps: self.first_steps.write(),
+        });
+        self.replace(new, origin);
+        if let Some((index, home)) = self.clusters.previous().zip(home) {
+            self.clusters.set_home(index, home);
         }
     }
 
     /// Whether undo is to lead back to this cluster, once the history `next` has taken its place.
     fn is_worth_keeping(&self, next: &Recording, origin: Origin) -> bool {
         match origin {
+            _ if self.clusters.shows_stand_in => false,
             // These are actions like any other, so undo reverts them.
             Origin::New | Origin::FirstSteps | Origin::Outage => true,
             Origin::Example => self.is_used(),
-            // These also replace the cluster that a page or a puzzle begins with, which nobody wants back.
-            Origin::Link | Origin::Attempt { .. } => {
-                self.undo_stack.has_changes() || (self.undo_stack.is_inherited && self.timeline().recording() != next)
-            }
+            _ if self.undo_stack.has_changes() => true,
+            _ if self.timeline().recording() == next => false,
+            // Nobody wants back the cluster that a page or a puzzle begins with.
+            Origin::Link => self.undo_stack.is_inherited || self.is_chosen(),
+            Origin::Attempt { .. } => self.undo_stack.is_inherited,
         }
     }
 
     /// Whether there is anything to come back to. The cluster that an example replaces on loading is unused.
-    pub(crate) fn is_used(&self) -> bool {
+    fn is_used(&self) -> bool {
         let timeline = self.timeline();
-        timeline.end().step > 0
-            || !timeline.recording().commands.is_empty()
-            || self.undo_stack.has_changes()
-            || self.selected.current() == Selection::Failures
+        let has_begun = timeline.end().step > 0 || !timeline.recording().commands.is_empty();
+        (has_begun || self.undo_stack.has_changes() || self.is_chosen()) && !self.clusters.shows_stand_in
+    }
+
+    /// Whether the user has opened this cluster or its failure table.
+    fn is_chosen(&self) -> bool {
+        self.clusters.previous().is_some() || self.selected.current() == Selection::Failures
     }
 
     /// Replays a history that has come from a code again if it shares planned stops with this script.
